@@ -318,7 +318,7 @@ spec:
                     podHoldTimeout:
                       minimum: 0
                       maximum: 0
-                      description: "How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set. Default: `1h`."
+                      description: "How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. The marks of the cluster autoscaler and Karpenter count for InPlacePools and the conductor, and elsewhere only if this is set. Default: `1h`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$

@@ -30,13 +30,14 @@ export interface PlainFacts {
 /** The planner's account of an InPlacePool, in the form that pools with machines have. */
 export function reportPlainPool(plain: PlainPool, objects: ClusterObjects, policy: PoolPolicy, now: string) {
   const snapshot = snapshotOf(plain, objects, policy);
-  const { status, budget, versions, checks, isComplete, blocker, warnings, nodes, decisions } = planInPlacePool(snapshot, now);
+  const { status, poolStatus, budget, versions, checks, isComplete, blocker, warnings, nodes, decisions } = planInPlacePool(snapshot, now);
   const unseen = whyUnseen(plain.pool);
   const report: Report = {
     budget,
     updated: status.updatedNodes ?? 0,
     failed: status.failedNodes ?? 0,
     isComplete,
+    poolStatus,
     ...(versions && { versions: knownChanges(versions) }),
     selection: isComplete ? 'NOTHING_TO_SELECT' : blocker?.code,
     ...(checks && { checks }),

@@ -22,6 +22,10 @@ export function updateTimes({ attempt, reason, reasonSince }: NodeMarks, since: 
 /** The same for the last update of a node that has been released. */
 export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => updateTimes(found, found.lastUpdate?.split('@').at(-1));
 
+/** When the last update of a released node ended. Without a claim of ours, only Gardener's condition shows that. */
+export const successTime = (found: NodeMarks): number | undefined =>
+  lastUpdateTimes(found)?.ended ?? (found.reason === 'UpdateSuccessful' ? Date.parse(found.reasonSince ?? '') || undefined : undefined);
+
 /** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
 export function hasOpenAttempt(found: NodeMarks): boolean {
   const { attempt, claim, lastUpdate = '' } = found;

@@ -1,3 +1,15 @@
+/**
+ * How rollouts treat a code.
+ *
+ * - `urgent`: a failure or an invalid pool, which needs a person at once.
+ * - `planned`: the wait does not count towards the hour after which a pool is stuck.
+ * - `proof`: updated nodes still have to prove something, so the rollout is not over.
+ * - `call`: a check or hook has yet to be called.
+ * - `scheduled`: its `until` is when the next node can start.
+ * - `harmless`: it says nothing against the new version, so the next nodes may stage meanwhile.
+ */
+export type Trait = 'urgent' | 'planned' | 'proof' | 'call' | 'scheduled' | 'harmless';
+
 /** What a blocker's code means. */
 export interface BlockerCodeEntry {
   /** `wait`: it can end by itself. `person`: it lasts until a person acts. `none`: nothing is pending. */
@@ -6,11 +18,15 @@ export interface BlockerCodeEntry {
   readonly meaning: string;
   /** What to do, unless the blocker has more specific advice. */
   readonly help: string;
+  /** Later releases may add traits. Default: none. */
+  readonly traits?: readonly Trait[];
 }
 
 const wait = (meaning: string, help = 'no action needed'): BlockerCodeEntry => ({ needs: 'wait', meaning, help });
 const person = (meaning: string, help: string): BlockerCodeEntry => ({ needs: 'person', meaning, help });
 const none = (meaning: string): BlockerCodeEntry => ({ needs: 'none', meaning, help: 'nothing to do' });
+
+const is = (traits: readonly Trait[], entry: BlockerCodeEntry): BlockerCodeEntry => ({ ...entry, traits });
 
 const retry = 'fix the cause, then retry the update';
 const select = 'select the node, or start a conductor';
@@ -22,46 +38,58 @@ const select = 'select the node, or start a conductor';
  */
 export const blockerCodes = {
   // No node of the pool starts.
-  UNREADABLE: person('a MachineDeployment of the pool is malformed', 'fix the field listed under "unreadable"'),
-  RECORD_UNREADABLE: person('the record of the rollout is damaged or has a newer format', 'upgrade, or remove the record'),
-  POOL_INVALID: person('the InPlacePool breaks a rule', 'correct the pool'),
+  UNREADABLE: is(['urgent'], person('a MachineDeployment of the pool is malformed', 'fix the field listed under "unreadable"')),
+  RECORD_UNREADABLE: is(['urgent'], person('the record of the rollout is damaged or has a newer format', 'upgrade, or remove the record')),
+  POOL_INVALID: is(['urgent'], person('the InPlacePool breaks a rule', 'correct the pool')),
   OTHER_POOL_FIRST: wait('a pool that is named in `after` is not complete', 'see what that pool waits for'),
-  PAUSED: person('the pool is paused', 'resume it'),
-  MANUAL: person('the pool is manual, and the node has not been selected', select),
-  SELECTION: wait('the node is a candidate, and its pool may be manual or automatic', `in a manual pool, ${select}`),
-  POOL_SEEMS_AUTOMATIC: person('a conductor found that something else selects nodes', "check the pool's updateStrategy in the Shoot"),
-  FAILURE_BUDGET_SPENT: person('more nodes failed than the policy allows', retry),
-  TOO_MANY_FAILURES: person('as many nodes failed as the policy allows', retry),
-  NODES_FAILED: person('failed nodes hold every slot, or are all that is left', retry),
+  PAUSED: is(['planned'], person('the pool is paused', 'resume it')),
+  MANUAL: is(['planned'], person('the pool is manual, and the node has not been selected', select)),
+  SELECTION: is(['planned'], wait('the node is a candidate, and its pool may be manual or automatic', `in a manual pool, ${select}`)),
+  POOL_SEEMS_AUTOMATIC: is(
+    ['urgent'],
+    person('a conductor found that something else selects nodes', "check the pool's updateStrategy in the Shoot"),
+  ),
+  FAILURE_BUDGET_SPENT: is(['urgent'], person('more nodes failed than the policy allows', retry)),
+  TOO_MANY_FAILURES: is(['urgent'], person('as many nodes failed as the policy allows', retry)),
+  NODES_FAILED: is(['urgent'], person('failed nodes hold every slot, or are all that is left', retry)),
   NODES_SKIPPED: wait('every waiting node has a blocker of its own', 'see what these nodes wait for'),
   NOTHING_TO_SELECT: wait('no node can be selected now', 'if this lasts, check that the controller is running'),
   WAITING_FOR_SURGE: wait('surge machines are not available yet'),
   NO_FREE_SLOT: wait('as many nodes are away as the limit allows', 'wait for a free slot, or raise the limit'),
-  MIN_READY: wait('an updated node counts as away for its minReadySeconds'),
+  MIN_READY: is(['planned'], wait('an updated node counts as away for its minReadySeconds')),
   PODS_NOT_STARTING: wait('no pod has become ready on an updated node', 'check the events of its pods'),
   POOL_CHANGING: wait('only some MachineDeployments of the pool have the new template'),
   POLICY: wait("only as a pool's selection: the rollout policy lets no node start", 'wait, or change the policy'),
   CANARY_UPDATING: wait('the canaries are being updated'),
-  CANARY_UNHEALTHY: wait('an updated canary is not healthy', 'check the node and its pods'),
-  CANARY_FAILED: person('a canary failed', retry),
-  SOAKING: wait('the canaries have to stay healthy for the soak'),
-  WAVE_UPDATING: wait('the current wave has not finished'),
-  PODS_NOT_READY: wait('pods that the last wave evicted are not ready again', 'check their workload'),
-  PAUSE_BETWEEN_WAVES: wait('the pause after a wave has not ended'),
+  CANARY_UNHEALTHY: is(['proof'], wait('an updated canary is not healthy', 'check the node and its pods')),
+  CANARY_FAILED: is(['urgent', 'proof'], person('a canary failed', retry)),
+  SOAKING: is(['planned', 'proof', 'scheduled'], wait('the canaries have to stay healthy for the soak')),
+  WAVE_UPDATING: is(['harmless'], wait('the current wave has not finished')),
+  PODS_NOT_READY: is(['proof'], wait('pods that the last wave evicted are not ready again', 'check their workload')),
+  PAUSE_BETWEEN_WAVES: is(['planned', 'scheduled', 'harmless'], wait('the pause after a wave has not ended')),
   CHECK_FAILED: wait('a check of the policy fails', 'it is repeated, and the rollout goes on once it passes'),
-  CHECK_PENDING: wait('a check of the policy has no fresh answer', 'if this lasts, check that the rollout is running with its policy'),
-  CHECK_MISSING: wait('the rollout has a check or hook that this policy lacks', 'pass the policy that it was started with'),
-  HOOK_DUE: wait('a hook of the policy has yet to succeed', 'if this lasts, check that the rollout is running with its policy'),
-  WINDOW_CLOSED: wait('no window is open for long enough'),
-  WINDOW_TOO_SHORT: person('no window is ever long enough for a node', 'widen the window'),
-  WINDOW_UNKNOWN: person(
-    "the Shoot's maintenance window cannot be read, or the time zone is ambiguous",
-    'write the window or the zone into the policy',
+  CHECK_PENDING: is(
+    ['proof', 'call'],
+    wait('a check of the policy has no fresh answer', 'if this lasts, check that the rollout is running with its policy'),
+  ),
+  CHECK_MISSING: is(
+    ['proof', 'call'],
+    wait('the rollout has a check or hook that this policy lacks', 'pass the policy that it was started with'),
+  ),
+  HOOK_DUE: is(
+    ['proof', 'call'],
+    wait('a hook of the policy has yet to succeed', 'if this lasts, check that the rollout is running with its policy'),
+  ),
+  WINDOW_CLOSED: is(['planned', 'scheduled', 'harmless'], wait('no window is open for long enough')),
+  WINDOW_TOO_SHORT: is(['urgent'], person('no window is ever long enough for a node', 'widen the window')),
+  WINDOW_UNKNOWN: is(
+    ['urgent'],
+    person("the Shoot's maintenance window cannot be read, or the time zone is ambiguous", 'write the window or the zone into the policy'),
   ),
 
   // One node does not start.
-  SET_ASIDE: person('a person has set the node aside', 'to end that, undo the decision'),
-  HELD: person('a person holds the node, for a time or until it is released', 'release it'),
+  SET_ASIDE: is(['planned'], person('a person has set the node aside', 'to end that, undo the decision')),
+  HELD: is(['planned'], person('a person holds the node, for a time or until it is released', 'release it')),
   HOLD_IGNORED: person('the node is held, but machine-controller-manager ignores that', 'pause the pool instead'),
   BLOCKED: wait("a check of the caller's refuses the node", 'resolve that to let the update start'),
   GARDENLET: wait('gardenlet updates the node itself'),
@@ -80,17 +108,17 @@ export const blockerCodes = {
   ),
   BUDGET_IN_USE: wait('a disruption budget of its pods has no room now', 'wait for its other pods to be ready'),
   CONTROL_PLANE: wait('another control plane node is away, is not healthy or goes first', 'control plane nodes are updated one at a time'),
-  OTHER_ZONE_FIRST: wait('another zone is updated first'),
-  HELD_BY_POD: wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start'),
-  STAGING: wait('the next node fetches what its update needs before it is drained'),
+  OTHER_ZONE_FIRST: is(['planned'], wait('another zone is updated first')),
+  HELD_BY_POD: is(['planned'], wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start')),
+  STAGING: is(['planned'], wait('the next node fetches what its update needs before it is drained')),
   STAGING_FAILED: wait('the node could not fetch what its update needs, so it is not drained', 'fix the cause; the agent keeps retrying'),
   NO_REPORT: wait(
     'the agent has not said whether the node is up to date',
     'if this lasts for minutes, see journalctl -u gardener-inplace-node-agent on the node',
   ),
-  HOST_ERROR: person("the pool's upToDate gives no answer on the node, or a wrong one", 'fix the command or the host'),
-  POOL_OVERLAP: person('several InPlacePools select the node, so none updates it', 'change their selectors or its labels'),
-  VERSION_REFUSED: person("the node cannot go to the pool's Kubernetes version", 'choose a version that it can reach'),
+  HOST_ERROR: is(['urgent'], person("the pool's upToDate gives no answer on the node, or a wrong one", 'fix the command or the host')),
+  POOL_OVERLAP: is(['urgent'], person('several InPlacePools select the node, so none updates it', 'change their selectors or its labels')),
+  VERSION_REFUSED: is(['urgent'], person("the node cannot go to the pool's Kubernetes version", 'choose a version that it can reach')),
   API_SERVER_BEHIND: wait("the pool's Kubernetes version is too far ahead of the oldest API server", 'update the control plane first'),
   SELECTED_WITHOUT_CANDIDATE: person('the node is labelled as selected, but needs no update', 'remove the label'),
 
@@ -116,17 +144,23 @@ export const blockerCodes = {
   SLOT: wait('the node gets its slot next, or has it and is drained next'),
   READY: wait('the node is drained, and its update starts next'),
   AGENT: wait('the node agent has not reported a result', 'if this takes too long, check its log on the node'),
-  FAILED: person('the update failed or timed out', retry),
-  OVERDUE: person("the node is not back by the conductor's deadline", 'check the node, then wait or retry the update'),
+  FAILED: is(['urgent'], person('the update failed or timed out', retry)),
+  OVERDUE: is(['urgent'], person("the node is not back by the conductor's deadline", 'check the node, then wait or retry the update')),
   UNCONFIRMED: wait('the node reported success, but nothing confirms it', 'if this lasts, check the log of the node agent'),
   NODE_NOT_READY: wait('the node is updated, but not healthy', 'check its kubelet'),
   NODE_TAINTED: wait('a taint keeps pods off the node', 'check the component that set the taint'),
   MOVE: wait('the node is updated, and returns to service next'),
-  NODE_WORSE: wait(
-    'the node is worse than before its update or has not passed a check, and counts as failed if that lasts',
-    'repair it, or set it aside',
+  NODE_WORSE: is(
+    ['proof'],
+    wait(
+      'the node is worse than before its update or has not passed a check, and counts as failed if that lasts',
+      'repair it, or set it aside',
+    ),
   ),
-  NODE_LOST: wait('the node disappeared during or after its update, and counts as failed if that lasts', 'bring it back, or set it aside'),
+  NODE_LOST: is(
+    ['proof'],
+    wait('the node disappeared during or after its update, and counts as failed if that lasts', 'bring it back, or set it aside'),
+  ),
   NODE_MISSING: wait('the machine has no node', 'if this lasts, check the status of the Machine'),
   REPLACEMENT_BLOCKED: wait('the machine is unhealthy, but is not replaced yet', 'wait, or repair the node'),
   DELETION: wait('the node, its machine or its deployment is being deleted'),

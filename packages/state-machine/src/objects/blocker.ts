@@ -1,4 +1,4 @@
-import { type BlockerCodeEntry, blockerCodes } from './blocker-codes.js';
+import { type BlockerCodeEntry, blockerCodes, type Trait } from './blocker-codes.js';
 import { own } from './helpers.js';
 
 export type BlockerCode = keyof typeof blockerCodes;
@@ -79,6 +79,9 @@ export function withFacts<Code extends string>(blocker: Blocker<Code>, facts: re
 export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
 
 export const needsPerson = ({ code }: Blocker): boolean => own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
+
+export const hasTrait = (blocker: Blocker | undefined, trait: Trait): boolean =>
+  blocker !== undefined && own<BlockerCodeEntry>(blockerCodes, blocker.code)?.traits?.includes(trait) === true;
 
 const actions: Readonly<Record<BlockerAction['type'], string>> = {
   retry: 'retry the update',

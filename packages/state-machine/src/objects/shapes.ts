@@ -181,4 +181,5 @@ export const factShapes = {
   shootInfo: map(text),
   answers: map(object({ isOk: flag, detail: text, at: text }, ['isOk', 'detail', 'at'])),
   replicas: map(integer),
+  unwritable: map(text),
 } as const satisfies Readonly<Record<string, Shape>>;

@@ -17,8 +17,8 @@ import {
   windows,
 } from './values.js';
 
-/** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes` (`nodes`). */
-export type DriverName = 'machines' | 'manual' | 'nodes';
+/** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes` (`nodes`). `by-hand` is a pool of the first or the last whose nodes people select. */
+export type DriverName = 'machines' | 'manual' | 'nodes' | 'by-hand';
 
 /** One row of the table. */
 export interface Key {
@@ -39,6 +39,7 @@ export interface Key {
 }
 
 const managerDrains = 'machine-controller-manager drains and releases the nodes that the conductor selects';
+const personChooses = { 'by-hand': 'a person chooses the nodes and their time' };
 const noMachines = { manual: 'the conductor does not see machines', nodes: 'these nodes have no machines' };
 
 const inMilliseconds = (key: string): Key => ({
@@ -55,39 +56,61 @@ export const scheduleKeys = {
     value: windows,
     help: "When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes.",
     otherwise: 'always',
+    ignoredBy: personChooses,
   },
   timeZone: {
     value: matching('^[A-Za-z][\\w+/-]{0,63}$', 'a time zone such as Europe/Berlin'),
     help: 'IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused.',
     default: 'UTC',
+    ignoredBy: personChooses,
   },
   excludedDays: {
     value: dayList,
     help: 'Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated.',
     otherwise: 'none',
+    ignoredBy: personChooses,
   },
   expectedNodeDuration: {
     value: duration,
     help: 'Time assumed for one node until one has been measured. Changing it discards the measurements.',
     default: '10m',
+    ignoredBy: personChooses,
   },
-  canary: { value: count(0, 100), help: 'Number of nodes that are updated before any other starts.', otherwise: '0, or 1 with `soak`' },
-  soak: { value: duration, help: 'How long the updated canaries must stay healthy before other nodes start.', default: '0s' },
+  canary: {
+    value: count(0, 100),
+    help: 'Number of nodes that are updated before any other starts.',
+    otherwise: '0, or 1 with `soak`',
+    ignoredBy: personChooses,
+  },
+  soak: {
+    value: duration,
+    help: 'How long the updated canaries must stay healthy before other nodes start.',
+    default: '0s',
+    ignoredBy: personChooses,
+  },
   pauseBetweenWaves: {
     value: duration,
     help: 'Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once.',
     default: '0s',
+    ignoredBy: personChooses,
   },
-  stopAfterFailures: { value: count(1), help: 'No node starts while this many nodes have failed.', otherwise: 'no limit' },
+  stopAfterFailures: {
+    value: count(1),
+    help: 'No node starts while this many nodes have failed.',
+    otherwise: 'no limit',
+    ignoredBy: personChooses,
+  },
   waitForPods: {
     value: flag,
     help: 'Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping.',
     default: false,
+    ignoredBy: personChooses,
   },
   podHoldTimeout: {
     value: duration,
-    help: 'How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is set.',
+    help: 'How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. The marks of the cluster autoscaler and Karpenter count for InPlacePools and the conductor, and elsewhere only if this is set.',
     default: '1h',
+    ignoredBy: personChooses,
   },
   compareWithBaseline: {
     value: flag,
@@ -124,17 +147,20 @@ export const policyKeys = {
     help: 'Order in which nodes are updated. Names break ties.',
     default: 'zone-balanced',
     isResolved: true,
+    ignoredBy: personChooses,
   },
   maxUnavailable: {
     value: share,
     help: "Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1.",
     otherwise: 'what each MachineDeployment allows, or 1',
+    ignoredBy: { 'by-hand': 'the limit of a manual pool is manualMaximumParallel' },
   },
   failureBudget: {
     value: share,
     help: 'No node starts while more than this many have failed.',
     otherwise: 'no limit',
     deprecated: 'Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.',
+    ignoredBy: personChooses,
   },
   manualMaximumParallel: {
     value: count(),
@@ -162,6 +188,7 @@ export const policyKeys = {
     default: true,
     isResolved: true,
     ignoredBy: {
+      ...personChooses,
       manual: 'the conductor always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
     },
   },

@@ -1,5 +1,6 @@
 import { toPlain } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
+import { own } from '../objects/helpers.js';
 import { type DriverName, type Key, type KeyName, keyRows, policyKeys } from './keys.js';
 import type { PoolPolicy, ResolvedPolicy } from './types.generated.js';
 
@@ -64,17 +65,21 @@ export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly Ig
   });
 }
 
-const drivers: readonly DriverName[] = ['machines', 'manual', 'nodes'];
+/** The policy without the keys that the driver cannot honour. */
+export const withoutIgnored = (policy: PoolPolicy, driver: DriverName): PoolPolicy =>
+  Object.fromEntries(Object.entries(policy).filter(([name]) => own<Key>(policyKeys, name)?.ignoredBy?.[driver] === undefined));
+
+const drivers: readonly DriverName[] = ['machines', 'manual', 'nodes', 'by-hand'];
 
 /**
  * One warning for each key of a valid policy that has no effect under a driver: `machines` is `planPool`, `manual` is `planConductor`,
- * and `nodes` is `planNodes`. A key at its default gives none. `explain`, `explainNodePool` and `planNodes` include these warnings.
+ * and `nodes` is `planNodes`. `by-hand` gives those that a pool skips on top of that if people select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes` include these warnings.
  *
  * @example policyWarnings({ taintAfterUpdate: true }, 'manual') // [{ code: 'KEY_IGNORED', detail: 'taintAfterUpdate has no effect: …' }]
  */
 export function policyWarnings(
   policy: PoolPolicy,
-  driver: 'machines' | 'manual' | 'nodes',
+  driver: 'machines' | 'manual' | 'nodes' | 'by-hand',
 ): readonly { readonly code: 'KEY_IGNORED'; readonly detail: string; readonly help: string }[] {
   if (!drivers.includes(driver)) throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
   return ignoredKeys(policy, driver).map(({ key, why }) => ({

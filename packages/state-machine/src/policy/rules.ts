@@ -21,7 +21,7 @@ export interface Rules {
   readonly hasCalls: boolean;
 }
 
-/** Unlike the controller, the conductor respects the autoscalers' marks on pods by default. */
+/** Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds did not in their first release. */
 export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') });
 
 const scheduleNames = Object.keys(scheduleKeys) as readonly KeyName[];

@@ -6,29 +6,46 @@ import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 export interface RolloutSchedule {
   /**
    * When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to
-   * be back before the window closes. Default: always. Limit: 50 entries.
+   * be back before the window closes. Default: always. Limit: 50 entries. No effect for selection by hand.
    */
   readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
-  /** IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. */
+  /**
+   * IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. No
+   * effect for selection by hand.
+   */
   readonly timeZone?: string;
-  /** Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. Limit: 1000 entries. */
+  /**
+   * Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. Limit: 1000 entries. No
+   * effect for selection by hand.
+   */
   readonly excludedDays?: readonly string[];
-  /** Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`. */
+  /**
+   * Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`. No effect for selection
+   * by hand.
+   */
   readonly expectedNodeDuration?: string;
-  /** Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Limit: 100. */
+  /**
+   * Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Limit: 100. No effect for selection by hand.
+   */
   readonly canary?: number;
-  /** How long the updated canaries must stay healthy before other nodes start. Default: `0s`. */
+  /** How long the updated canaries must stay healthy before other nodes start. Default: `0s`. No effect for selection by hand. */
   readonly soak?: string;
-  /** Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`. */
+  /**
+   * Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`. No effect for
+   * selection by hand.
+   */
   readonly pauseBetweenWaves?: string;
-  /** No node starts while this many nodes have failed. Default: no limit. */
+  /** No node starts while this many nodes have failed. Default: no limit. No effect for selection by hand. */
   readonly stopAfterFailures?: number;
-  /** Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`. */
+  /**
+   * Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`. No effect
+   * for selection by hand.
+   */
   readonly waitForPods?: boolean;
   /**
    * How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other
-   * node can start. `0s` ignores the marks. In automatic pools, the marks of the cluster autoscaler and Karpenter count only if this is
-   * set. Default: `1h`.
+   * node can start. `0s` ignores the marks. The marks of the cluster autoscaler and Karpenter count for InPlacePools and the conductor,
+   * and elsewhere only if this is set. Default: `1h`. No effect for selection by hand.
    */
   readonly podHoldTimeout?: string;
   /**
@@ -57,15 +74,15 @@ export interface RolloutSchedule {
 
 /** How a pool is rolled out. Every key is optional. Use `checkPolicy` on one that comes from a file or a form. */
 export interface PoolPolicy extends RolloutSchedule {
-  /** Order in which nodes are updated. Names break ties. Default: `zone-balanced`. */
+  /** Order in which nodes are updated. Names break ties. Default: `zone-balanced`. No effect for selection by hand. */
   readonly order?: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /**
    * Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1. Default: what
-   * each MachineDeployment allows, or 1.
+   * each MachineDeployment allows, or 1. No effect for selection by hand.
    */
   readonly maxUnavailable?: IntOrString;
   /**
-   * No node starts while more than this many have failed. Default: no limit.
+   * No node starts while more than this many have failed. Default: no limit. No effect for selection by hand.
    *
    * @deprecated Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.
    */
@@ -82,7 +99,9 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly vocabulary?: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. Default: `gardener-inplace`. No effect for the conductor. */
   readonly owner?: string;
-  /** Whether automatic selection skips nodes that someone else cordoned. Default: `true`. No effect for the conductor. */
+  /**
+   * Whether automatic selection skips nodes that someone else cordoned. Default: `true`. No effect for selection by hand or the conductor.
+   */
   readonly skipForeignCordons?: boolean;
   /**
    * Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as

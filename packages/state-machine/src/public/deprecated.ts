@@ -1,8 +1,8 @@
 import { requeueAfter } from '../drivers/machines/plan.js';
 import type { BlockerOfConductor } from '../drivers/manual/types.js';
 import type { Blocker } from '../objects/blocker.js';
-import { hasRelevantChange } from '../rollout/relevant-change.js';
-import type { BlockerOfPolicy } from '../rollout/start-types.js';
+import { hasRelevantChange } from '../rollout/observe/relevant-change.js';
+import type { BlockerOfPolicy } from '../rollout/types.js';
 
 /** @deprecated Use {@link hasRelevantChange}. */
 export const isNews = hasRelevantChange;

@@ -15,8 +15,8 @@ import type { PoolPolicy } from '../policy/policy.js';
 import { rulesOf } from '../policy/rules.js';
 import { isAmbiguousZone } from '../policy/time-zones.js';
 import { openIntervals } from '../policy/windows.js';
-import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
-import type { NodeReport } from '../rollout/report.js';
+import { parseProgress, type RolloutProgress } from '../rollout/record/progress.js';
+import type { NodeReport } from '../rollout/status/report.js';
 import type { NamedPool } from './pool-snapshots.js';
 import type { Timeline, TimelineNode, TimelinePhase } from './timeline.js';
 

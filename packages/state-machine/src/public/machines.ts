@@ -24,7 +24,7 @@ import {
   readableSet,
   readableTemplate,
 } from '../objects/read.js';
-import type { PoolRecord } from '../rollout/record.js';
+import type { PoolRecord } from '../rollout/record/record.js';
 
 type Deployment = ObjectInput<MachineDeployment>;
 

@@ -21,8 +21,8 @@ import {
   readablePod,
   readableSet,
 } from '../objects/read.js';
-import { indexTwins } from '../rollout/evidence.js';
-import { workloadOf } from '../rollout/health/pods.js';
+import { indexTwins } from '../rollout/status/evidence.js';
+import { workloadOf } from '../rollout/observe/pods.js';
 import { poolNameOf, poolRecordOf, recordedNodes } from './machines.js';
 import { isAwayForUpdate } from './nodes.js';
 

@@ -17,9 +17,9 @@ import { isReady, nameOf } from '../objects/helpers.js';
 import { readableMetadata, readableNode, readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
 import type { Write } from '../objects/write.js';
-import { type AwaitedWorkload, workloadsToRead } from '../rollout/health/workloads.js';
-import { parseProgress, type RolloutProgress } from '../rollout/progress.js';
-import * as aside from '../rollout/set-aside.js';
+import { type AwaitedWorkload, workloadsToRead } from '../rollout/observe/workloads.js';
+import { parseProgress, type RolloutProgress } from '../rollout/record/progress.js';
+import * as aside from '../rollout/record/set-aside.js';
 import type { NamedPool } from './pool-snapshots.js';
 
 export function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
@@ -72,18 +72,25 @@ interface Place {
   readonly write: (annotations: Readonly<Record<string, string>>) => Write;
 }
 
-function placeOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnapshot['lease']): Place {
+/** A manual pool has two places if the controller follows the node too: the conductor's Lease comes first. */
+function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnapshot['lease']): readonly Place[] {
   const view = 'snapshot' in pool ? viewPool(pool.snapshot) : undefined;
   const nodes = 'snapshot' in pool ? view!.snapshot.nodes : pool.members.map(({ node }) => node);
   const known = { nodes, names: [...nodes.map(nameOf), ...(view?.members.map(nodeNameOf) ?? [])] };
-  if (view?.holder === undefined || !view.isAuto) {
-    const metadata = lease && readableMetadata(lease);
-    return { ...known, holders: [metadata], progress: conductorProgress(lease), write: (each) => leaseWrite(pool.name, metadata, each) };
-  }
-  const holder =
-    view.snapshot.deployments.find(({ metadata }) => aside.readSetAside(metadata).some(([each]) => each === name)) ?? view.holder;
+  const metadata = lease && readableMetadata(lease);
+  const ofLease: Place = {
+    ...known,
+    holders: [metadata],
+    progress: conductorProgress(lease),
+    write: (each) => leaseWrite(pool.name, metadata, each),
+  };
+  if (view?.holder === undefined) return [ofLease];
+  const noted = view.snapshot.deployments.find((deployment) => aside.readSetAside(deployment.metadata).some(([each]) => each === name));
+  const holder = noted ?? view.holder;
   const write: Place['write'] = (annotations) => deploymentPatch(holder, { metadata: { annotations } });
-  return { ...known, holders: [holder.metadata], progress: view.record?.progress, write };
+  const ofDeployment = { ...known, holders: [holder.metadata], progress: view.record?.progress, write };
+  if (view.isAuto) return [ofDeployment];
+  return noted !== undefined || view.record?.progress?.tracked?.some((track) => track.name === name) ? [ofLease, ofDeployment] : [ofLease];
 }
 
 /** A node that two pools select keeps both from completing, so either may set it aside. */
@@ -108,6 +115,7 @@ const refused = (code: string, value: string, detail: string): Result<never> => 
 /**
  * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go on without the node: it is not
  * started, counts neither as failed nor as a canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
+ * A manual pool with Machines may need two writes, so read again and ask again until then.
  *
  * @param options.lease the conductor's Lease, for a manual pool of Gardener; undefined if it does not exist
  * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
@@ -124,7 +132,18 @@ export function setAsideWrite(
   const at = timestamp(Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000);
   if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as))
     throw new TypeError(`setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`);
-  const { holders, nodes, names, progress, write } = 'review' in pool ? placeOfInPlacePool(pool) : placeOf(pool, name, options.lease);
+  const places = 'review' in pool ? [placeOfInPlacePool(pool)] : placesOf(pool, name, options.lease);
+  const results = places.map((place) => writeAt(place, name, decision, at));
+  const known = results.filter((result) => result.ok || result.error.code !== 'NODE_UNKNOWN');
+  return known.find((result) => !result.ok) ?? known.find((result) => result.ok && result.value !== undefined) ?? known[0] ?? results[0]!;
+}
+
+function writeAt(
+  { holders, nodes, names, progress, write }: Place,
+  name: string,
+  decision: aside.SetAside | undefined,
+  at: string,
+): Result<Write | undefined> {
   const entries = new Map(aside.setAsideNodes(holders, nodes, progress));
   const before = entries.get(name);
   const node = nodes.find((each) => nameOf(each) === name);

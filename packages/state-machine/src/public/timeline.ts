@@ -1,6 +1,6 @@
 import type { Interval } from '../objects/time.js';
 import type { RolloutForecast } from '../rollout/forecast/types.js';
-import type { PoolVersions } from '../rollout/versions.js';
+import type { PoolVersions } from '../rollout/status/versions.js';
 
 /** A part of a node's update. `Away` stands for the drain and the update together, if the time between them is unknown. */
 export interface TimelinePhase extends Interval {

@@ -13,7 +13,7 @@ import { nameOf } from '../objects/helpers.js';
 import { readableMetadata, readableNode } from '../objects/read.js';
 import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
 import { conductorProgress } from '../public/rollouts.js';
-import type { RolloutProgress } from '../rollout/progress.js';
+import type { RolloutProgress } from '../rollout/record/progress.js';
 
 /** Everything but the pods. Pass the conductors' Leases, or a conducted rollout is misjudged. */
 export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {

@@ -7,9 +7,9 @@ import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
 import { groupBy, own } from '../objects/helpers.js';
-import { failingPods } from '../rollout/health/nothing-starts.js';
-import { ownerOf, workloadNamed } from '../rollout/health/workloads.js';
-import type { RolloutProgress } from '../rollout/progress.js';
+import { failingPods } from '../rollout/observe/nothing-starts.js';
+import { ownerOf, workloadNamed } from '../rollout/observe/workloads.js';
+import type { RolloutProgress } from '../rollout/record/progress.js';
 import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js';
 
 // Pods that matter wherever they run: those of the same workload, or under the same disruption budget.

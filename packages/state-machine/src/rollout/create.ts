@@ -1,53 +1,58 @@
+import { resources } from '@gardener-inplace/api';
 import { type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
-import type { Override } from '../drain/override.js';
 import { isUpdatedByGardenlet } from '../node/marks.js';
-import { type Blocker, blockerOf } from '../objects/blocker.js';
+import type { Blocker } from '../objects/blocker.js';
 import { lazy, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
-import type { ResolvedPolicy } from '../policy/policy.js';
-import { nodeToTry, updatesAround } from './budget-gate.js';
-import { controlPlaneOf } from './control-plane.js';
-import { callerBlocker, nodeBlocker, type NodeFacts, requestGate } from './gates.js';
-import { isMeltdown } from './limit.js';
-import { hasSlot } from './nodes.js';
-import { stagingWaitOfSelected } from './steps/staging.js';
-import { startsOf } from './steps/starts.js';
+import { withRecorded } from '../policy/actions.js';
+import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
+import { rulesOf } from '../policy/rules.js';
+import { nodeToTry, updatesAround } from './gates/budgets.js';
+import { recordedActions } from './gates/calls/calls.js';
+import { candidatesOf, startsOf } from './gates/candidates.js';
+import { controlPlaneOf } from './gates/control-plane.js';
+import { obstacleOf, poolBlocker } from './gates/gates.js';
+import { isMeltdown, resolveLimit } from './gates/limit.js';
+import { automatic, hasSlot } from './observe/nodes.js';
 import type { ClusterFacts, Driver, Pool, RolloutContext, RolloutNode } from './types.js';
 
-/** Joins what a driver knows with the policy. The costly parts are computed when a step first asks for them. */
-export function createRollout<N extends RolloutNode>(
+/** The one way into the core: joins what a driver knows with the policy. The costly parts are computed when they are first asked for. */
+export function createRollout<N extends RolloutNode, D extends Driver<N>>(
   pool: Pool<N>,
-  driver: Driver<N>,
+  driver: D,
   policy: ResolvedPolicy,
   now: string,
-): RolloutContext<N> {
+): RolloutContext<N, D> {
   const obstacles = new Map<RolloutNode, Blocker | undefined>();
-  const rollout: RolloutContext<N> = {
+  const rollout: RolloutContext<N, D> = {
     ...pool,
     driver,
     policy,
     now,
+    rules: lazy(() => rulesOf(scheduleOf(rollout))),
+    targets: lazy(() => driver.followTargets(rollout.rules())),
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
-    disruptions: disruptionsOfPool(pool, { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: driver.startedAt }),
+    disruptions: driver.disruptions,
     controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
     updatesAround: lazy(() => updatesAround(pool)),
-    obstacleOf: (each) =>
-      (obstacles.has(each) ? obstacles : obstacles.set(each, obstacleOf(rollout, each) ?? stagingWaitOfSelected(rollout, each))).get(each),
+    obstacleOf: (each) => (obstacles.has(each) ? obstacles : obstacles.set(each, obstacleOf(rollout, each))).get(each),
     nodeToTry: lazy(() => nodeToTry(rollout)),
+    candidates: lazy(() => candidatesOf(rollout)),
+    halt: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
     starts: lazy(() => startsOf(rollout)),
   };
   return rollout;
 }
 
-export function obstacleOf({ driver, policy, setAside, podsOn, now }: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const objection = driver.objection?.(each);
-  if (objection !== undefined) return blockerOf(objection);
-  const { node, name, isAuto } = each;
-  const facts: NodeFacts = { pods: podsOn(name), now, policy, setAside, selection: isAuto ? 'ours' : 'by-person', isTracked: false };
-  return requestGate(node, facts) ?? callerBlocker(driver.gates, node, facts) ?? nodeBlocker(node, facts);
+function scheduleOf({ policy, isAuto, size, record, cluster, driver }: RolloutContext): PoolPolicy {
+  // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
+  const stated = cluster.answers === undefined && !driver.recordsAll ? withRecorded(policy, recordedActions(record?.progress)) : policy;
+  if (!isAuto) return withoutIgnored(stated, 'by-hand');
+  return stated.failureBudget === undefined ? stated : { ...stated, failureBudget: resolveLimit(stated.failureBudget, size) };
 }
 
-function disruptionsOfPool(pool: Pool, override: Override): Disruptions {
+/** The evictions of a pool that we drain ourselves. */
+export function disruptionsOfPool(pool: Pool, policy: ResolvedPolicy, rolloutStart: number): Disruptions {
   const { nodes, budgets = [], volumes, awayElsewhere = [], otherPods = [] } = pool.cluster;
   const members = budgets.length === 0 ? [] : pool.nodes;
   const claims = new Map(members.map(({ name, marks: found }) => [name, found.claim?.since]));
@@ -60,7 +65,7 @@ function disruptionsOfPool(pool: Pool, override: Override): Disruptions {
     volumes,
     drainSince: (name) => claims.get(name),
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
-    override,
+    override: { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart },
     canGiveBack: true,
   });
 }
@@ -84,16 +89,17 @@ export function requeueDelay({ pods = [], evictions }: ClusterFacts, isBusy: boo
 }
 
 /**
- * Leaves out the decisions about nodes that gardenlet updates, and those that write to an object which an earlier decision writes to:
- * their precondition would fail.
+ * Leaves out the decisions about nodes that gardenlet updates or that refuse writes, and those that write to an object which an earlier
+ * decision writes to: their precondition would fail. Closing an unused slot is tried on any node, since nothing else frees it.
  */
 export function compatible({ cluster }: Pool, decisions: readonly Decision[]): readonly Decision[] {
   const leftAlone = new Set(cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
   const keyOf = ({ resource, object }: Write): string => `${resource.plural}/${object.namespace ?? ''}/${object.name}`;
   const written = new Set<string>();
-  return decisions.filter(({ subject, writes }) => {
+  const refusing = new Set(Object.keys(cluster.unwritable ?? {}).map((name) => `${resources.nodes.plural}//${name}`));
+  return decisions.filter(({ kind, subject, writes }) => {
     const keys = writes.filter(({ verb }) => !verb.startsWith('check-')).map(keyOf);
-    if (leftAlone.has(subject) || keys.some((key) => written.has(key))) return false;
+    if (leftAlone.has(subject) || keys.some((key) => written.has(key) || (kind !== 'record' && refusing.has(key)))) return false;
     for (const key of keys) written.add(key);
     return true;
   });

@@ -1,5 +1,25 @@
-/** A node as the core sees it. The driver says what it is to run, and whether it does. */
-export interface RolloutNode {
+import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Disruptions } from '../drain/disruptions.js';
+import type { PersistentVolume } from '../drain/local-volumes.js';
+import type { EvictionAnswer } from '../drain/plan.js';
+import type { NodeMarks } from '../node/marks.js';
+import type { Phase } from '../node/phase.js';
+import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
+import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
+import type { Rules } from '../policy/rules.js';
+import type { Call, CallAnswer } from './gates/calls/types.js';
+import type { RolloutProgress } from './record/progress.js';
+import type { PoolRecord, Slot } from './record/record.js';
+import type { SetAsideNodes } from './record/set-aside.js';
+
+/**
+ * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and we drain it. `handed-over`: we select
+ * it, and machine-controller-manager does the rest, which cannot be taken back.
+ */
+export type Selector = 'ours' | 'by-person' | 'handed-over';
+
+/** What a driver reads from a node and the objects beside it. */
+export interface NodeFacts {
   readonly name: string;
   readonly node: Node;
   readonly marks: NodeMarks;
@@ -10,8 +30,7 @@ export interface RolloutNode {
   /** Undefined while the driver is not ready for updates to it. */
   readonly target: string | undefined;
   readonly isUpdated: boolean;
-  /** False if a person or a conductor selects the node. */
-  readonly isAuto: boolean;
+  readonly selection: Selector;
   /** It does not become a candidate. */
   readonly isPaused: boolean;
   /** It is leaving the pool: an update that has begun may finish, and no other begins. */
@@ -26,6 +45,30 @@ export interface RolloutNode {
   readonly isWorking: boolean;
   readonly settings: NodeSettings;
 }
+
+/** How far the rollout has come with a node. */
+export interface Standing {
+  /**
+   * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored until it takes pods again. `failed`: its
+   * update failed. `done`: updated and back, or never needed the update. `leaving`: no longer the rollout's concern.
+   */
+  readonly state: 'waiting' | 'updating' | 'failed' | 'done' | 'leaving';
+  /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
+  readonly endedAt?: string | undefined;
+  /** A waiting node whose update may have begun all the same. */
+  readonly isPending?: boolean | undefined;
+  /** An updating node that still runs the old version, so that a baseline can be taken. */
+  readonly isUntouched?: boolean | undefined;
+  /** An updating or overdue node that has the new version, and only has to become well. */
+  readonly isReturning?: boolean | undefined;
+  /** A node that is done shows that it had an update. */
+  readonly hasSuccess?: boolean | undefined;
+  /** That update belongs to this rollout. */
+  readonly isOfThisRollout?: boolean | undefined;
+}
+
+/** A node as every part of the core sees it, for every kind of pool. */
+export interface RolloutNode extends NodeFacts, Standing {}
 
 /** What a driver may know about a single node. Timeouts override the policy's. */
 interface NodeSettings {
@@ -60,6 +103,7 @@ export interface ClusterFacts {
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
 /** Which nodes a driver rolls, and what it has stored about them. */
@@ -69,6 +113,7 @@ export interface Pool<N extends RolloutNode = RolloutNode> {
   readonly id?: string | undefined;
   /** How many nodes the pool should have. */
   readonly size: number;
+  /** False if people select all its nodes. */
   readonly isAuto: boolean;
   readonly isPaused: boolean;
   readonly record: PoolRecord | undefined;
@@ -78,18 +123,6 @@ export interface Pool<N extends RolloutNode = RolloutNode> {
   readonly cluster: ClusterFacts;
   readonly podsOn: (node: string) => readonly Pod[];
 }
-
-/** What a node's success is worth. */
-export type Success =
-  | { readonly is: 'confirmed'; readonly target: string }
-  /** Its agent recorded an update to something other than the claimed target. */
-  | { readonly is: 'for another target' }
-  /** It was for a target that is no longer wanted. */
-  | { readonly is: 'outdated' }
-  | { readonly is: 'unconfirmed' };
-
-/** The points of an update that a driver may mirror on objects of its own. */
-export type Milestone = 'drained' | 'overdue' | 'failed' | 'succeeded' | 'released';
 
 /** A part of the pool that keeps a limit of its own. */
 export interface NodeGroup {
@@ -101,61 +134,34 @@ export interface NodeGroup {
   readonly blocker: Blocker | undefined;
 }
 
-/**
- * What the core asks of a driver that claims and drains nodes. A driver is only ever called with its own nodes. The optional parts
- * are for drivers with objects beside the nodes.
- */
-export interface Driver<N extends RolloutNode = RolloutNode> {
-  // Which nodes may start.
+/** What the gates ask of every driver. It is only ever called with its own nodes. One that drains nodes is an `UpdateDriver`. */
+export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<StartInput, 'staging' | 'restartsOpenNodes' | 'missingCount'> {
   readonly limit: Budget;
   /** Why the objects of the pool cannot be trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
   /** What has to come before any further update. */
-  readonly prerequisite?: () => Blocker<'WAITING_FOR_SURGE'> | undefined;
-  /** The driver's reason against one node. It comes before all others. */
+  readonly prerequisite?: () => Blocker<'WAITING_FOR_SURGE' | 'POOL_SEEMS_AUTOMATIC'> | undefined;
+  /** Whether the node is in line for a slot. Default: by its phase. */
+  isInLine?(node: N): boolean;
+  /** The driver's reason against one node. */
   objection?(node: N): Cause | undefined;
   /** The caller's gates. */
   readonly gates: readonly Gate[];
   groupOf?(node: N): NodeGroup;
   /** What is down without holding a slot or being set aside, each with its cause. */
   readonly unavailable: () => readonly string[];
-
-  // Which target.
+  readonly disruptions: Disruptions;
   followTargets(rules: Rules): Targets;
-  /** Whether a slot for another target than the node's is still to be taken up. */
-  isKnownTarget?(node: N, target: string): boolean;
-  /** Of the config that the pool's agents follow, if the driver has read it. */
-  readonly checksum?: string | undefined;
-  /** When the rollout began, in milliseconds. */
-  readonly startedAt: number;
-
-  // Who drains.
-  /** Whether a provider's machine controller drains the nodes that are labelled as selected. */
-  readonly hasMachineController?: boolean | undefined;
-
-  // What ends an update.
+  /** Its record holds the policy and the whole progress, whatever the policy needs. */
+  readonly recordsAll?: boolean;
   /** Whether the node runs what its agent would apply. `stale`: that may still be the configuration of the former target. */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
-  judgeSuccess(node: N): Success;
-  whyUnconfirmed(node: N): Blocker;
-  /** Whether the driver has stored that the node reached this target, so that the marks can go. */
-  hasStored(node: N, target: string): boolean;
-  /** Writes that precede the node's own at this point. If there are some for `overdue`, the node is not marked as failed. */
-  mirror?(node: N, milestone: Milestone): readonly Write[];
-  /** What the driver records while the agent is at work. */
-  whileUpdating?(node: N): Decision | undefined;
-  /** Whether the autoscaler has to stay away from the node for a reason of the driver's. */
-  isProtected?(node: N): boolean;
-  /** Why a tracked node is leaving or gone. */
   readonly removalOf: NonNullable<StartInput['removalOf']>;
-  /** How many nodes the pool lacks. `limit` counts them as down. */
-  readonly missingCount?: number | undefined;
-  /** The update timeout of a node that has disappeared. Default: the policy's. */
-  readonly updateTimeout?: string | undefined;
+  readonly deadlineOf: NonNullable<StartInput['deadlineOf']>;
 }
 
 /** The stored progress, as far as it applies to the current target. */
-export interface Targets extends Pick<StartInput, 'progress' | 'isNewRollout'>, Pick<RolloutProgress, 'targets'> {
+export interface Targets extends Pick<StartInput, 'progress' | 'isNewRollout' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
   readonly changing?: { readonly since: string; readonly blocker: BlockerOfPolicy };
 }
@@ -168,10 +174,13 @@ export interface UpdatesAround {
   readonly endedAfter: (time: string) => { readonly name: string; readonly ended: number } | undefined;
 }
 
-/** What every step of the core decides on. */
-export interface RolloutContext<N extends RolloutNode = RolloutNode> extends Pool<N> {
-  readonly driver: Driver<N>;
+/** What every part of the core decides on. The functions compute their answer once. */
+export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends Driver<N> = Driver<N>> extends Pool<N> {
+  readonly driver: D;
   readonly policy: ResolvedPolicy;
+  /** The policy as it applies to the starts of this pool. */
+  readonly rules: () => Rules;
+  readonly targets: () => Targets;
   /** RFC 3339. */
   readonly now: string;
   /** More nodes are down than a rollout accounts for, so nothing is done to a node because it is down. */
@@ -184,24 +193,13 @@ export interface RolloutContext<N extends RolloutNode = RolloutNode> extends Poo
   readonly obstacleOf: (node: RolloutNode) => Blocker | undefined;
   /** The one node that is drained although a disruption budget allows nothing. */
   readonly nodeToTry: () => RolloutNode | undefined;
+  /** The nodes that could begin now, if the pool and the policy allow it. */
+  readonly candidates: () => readonly N[];
+  /** Why the state of the pool lets us select no node. */
+  readonly halt: () => Blocker<BlockerCode> | undefined;
   /** Which nodes start now. */
   readonly starts: () => Starts;
 }
-import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import type { Disruptions } from '../drain/disruptions.js';
-import type { PersistentVolume } from '../drain/local-volumes.js';
-import type { EvictionAnswer } from '../drain/plan.js';
-import type { NodeMarks } from '../node/marks.js';
-import type { Phase } from '../node/phase.js';
-import type { Blocker, Cause } from '../objects/blocker.js';
-import type { Decision, Write } from '../objects/write.js';
-import type { ResolvedPolicy } from '../policy/policy.js';
-import type { Rules } from '../policy/rules.js';
-import type { CallAnswer } from './calls/types.js';
-import type { RolloutProgress } from './progress.js';
-import type { PoolRecord, Slot } from './record.js';
-import type { SetAsideNodes } from './set-aside.js';
-import type { BlockerOfPolicy, ControlPlane, StartInput, Starts } from './start-types.js';
 
 /** How many nodes may be away, and how many are. */
 export interface Budget {
@@ -219,9 +217,6 @@ export interface Budget {
   readonly free: number;
 }
 
-// Why a node is not selected. The lists are applied from top to bottom, and the first blocker counts.
-// To add a gate, add its function to a list here and its code to objects/blocker-codes.ts.
-
 /** What a gate knows beside the node. To check something outside the cluster, fetch it first and let the gate read the answer. */
 export interface GateFacts {
   /** The pods on the node. */
@@ -236,3 +231,154 @@ export interface GateFacts {
  * @example const backup: Gate = (node) => (node.metadata?.labels?.['backup'] ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
  */
 export type Gate<Facts extends GateFacts = GateFacts> = (node: Node, facts: Facts) => Omit<Cause<string>, 'action'> | undefined;
+
+/**
+ * What the caller knows about a node that is leaving or has left. `intended`: it is being removed on purpose, and no update is at work on
+ * it. `unexplained`: it should still exist. `unseen`: anything may have happened to it. `elsewhere`: it is no longer the policy's concern.
+ */
+export type Removal = 'intended' | 'unexplained' | 'unseen' | 'elsewhere';
+
+/** Why a node keeps its slot although no update is at work on it. It exists in the rollout's record only. */
+export interface Verdict {
+  readonly code: 'NODE_WORSE' | 'NODE_LOST';
+  /** A phrase that follows the node's name. */
+  readonly cause: string;
+  readonly isFailed: boolean;
+  /** It is back and no worse than before, but has not passed its checks. */
+  readonly isCheck?: boolean;
+  /** No node has this name. */
+  readonly isAbsent?: boolean;
+  /** From when it counts as failed, RFC 3339. */
+  readonly until?: string;
+}
+
+/** A control plane node, as the others see it. */
+export interface ControlPlaneNode {
+  /** Why no other may start, as a phrase that follows its name. A forecast expects that to end, unless it `isLasting`. */
+  readonly trouble?: { readonly cause: string; readonly help?: string; readonly isLasting?: boolean } | undefined;
+  /** It is labelled as selected, and has yet to start. */
+  readonly isSelected?: boolean;
+  /** A record has a slot for it that its marks do not show yet. */
+  readonly isGranted?: boolean;
+  /** It is Ready, and its update has not got beyond the drain. */
+  readonly isDraining?: boolean;
+}
+
+/** Those of all pools, sorted by name. */
+export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
+
+/** What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it along a simulated clock. */
+export interface StartInput {
+  /** Every node of the pool that is not leaving. */
+  readonly nodes: readonly RolloutNode[];
+  /** Pods of the pool's nodes. With `waitForPods`, also the other pods of their workloads, wherever they run. */
+  readonly pods?: readonly Pod[] | undefined;
+  readonly rules: Rules;
+  /** How many more nodes the caller's limit allows to be away. If negative, not even a node that is away already may start. */
+  readonly freeSlots: number;
+  /** The same for the nodes that people select. Default: none starts. */
+  readonly freeForPeople?: number | undefined;
+  /** Whether a gate for single nodes keeps a waiting node back. Default: none does. */
+  readonly isBlocked?: ((node: Node) => boolean) | undefined;
+  /** What the previous call returned. */
+  readonly progress?: RolloutProgress | undefined;
+  /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
+  readonly shootInfo?: Readonly<Record<string, string>> | undefined;
+  /** Picks, from nodes in the policy's order, those that can be drained together. Default: all. */
+  readonly admit?: ((nodes: readonly Node[]) => Iterable<Node>) | undefined;
+  /** Whether a waiting node is only left to be removed, because its group has all the updated nodes that it needs. Default: none is. */
+  readonly isSurplus?: ((node: Node) => boolean) | undefined;
+  /** The caller starts no node until a person acts, so none stays closed. */
+  readonly isStopped?: boolean | undefined;
+  /** The timeout of a node that has its turn but is not closed starts again. Default: it runs, because the taint may be refused for good. */
+  readonly restartsOpenNodes?: boolean | undefined;
+  /** The desired replicas of workloads, by UID, for `waitForPods`. */
+  readonly replicas?: Readonly<Record<string, number>> | undefined;
+  /** The answers to earlier `calls`, by id. Undefined if the caller makes none. */
+  readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
+  readonly setAside?: SetAsideNodes | undefined;
+  /** Undefined if the pool has no control plane node. */
+  readonly controlPlane?: ControlPlane | undefined;
+  /** The pool has a new target since `progress` was stored. */
+  readonly isNewRollout?: boolean | undefined;
+  /** The caller reports every new target, so a soak that has passed outlives its canaries. */
+  readonly isTargetKnown?: boolean | undefined;
+  /** Default: a node that was healthy when it was last seen was removed on purpose. */
+  readonly removalOf?: ((name: string, uid: string) => Removal | undefined) | undefined;
+  /** How many missing nodes the caller counts against the limit already. Default: 0. */
+  readonly missingCount?: number | undefined;
+  /** When a node that disappeared during its update counts as failed, in milliseconds. Default: as for a node that is worse. */
+  readonly deadlineOf?: ((startedAt: string, missingSince: string) => number) | undefined;
+  /** Makes nodes stage before they start, with the checksum of the pool's config if it is known. A forecast leaves it out. */
+  readonly staging?: { readonly checksum?: string | undefined } | undefined;
+  /** RFC 3339. */
+  readonly now: string;
+}
+
+/** The input with its indexes. */
+export interface StartContext extends StartInput {
+  readonly policy: PoolPolicy;
+  /** `now` in milliseconds. */
+  readonly time: number;
+  readonly nodeNamed: (name: string) => RolloutNode | undefined;
+  readonly podsOn: (node: string) => readonly Pod[];
+}
+
+/** Why the policy makes a pool or a node wait. */
+export type BlockerOfPolicy = Blocker<
+  | 'TOO_MANY_FAILURES'
+  | 'CANARY_FAILED'
+  | 'CANARY_UPDATING'
+  | 'CANARY_UNHEALTHY'
+  | 'SOAKING'
+  | 'MIN_READY'
+  | 'POOL_CHANGING'
+  | 'WAVE_UPDATING'
+  | 'PODS_NOT_READY'
+  | 'PAUSE_BETWEEN_WAVES'
+  | 'CHECK_FAILED'
+  | 'CHECK_PENDING'
+  | 'CHECK_MISSING'
+  | 'HOOK_DUE'
+  | 'STAGING'
+  | 'STAGING_FAILED'
+  | 'WINDOW_CLOSED'
+  | 'WINDOW_TOO_SHORT'
+  | 'WINDOW_UNKNOWN'
+  | 'NODE_WORSE'
+  | 'NODE_LOST'
+  | 'SET_ASIDE'
+  | 'HELD'
+  | 'HELD_BY_POD'
+  | 'OTHER_ZONE_FIRST'
+>;
+
+/** The `PoolWarning` about nodes that fit no window. */
+export interface WindowWarning {
+  readonly code: 'FITS_NO_WINDOW';
+  readonly detail: string;
+  readonly help: string;
+  readonly nodes: readonly string[];
+}
+
+export interface Starts {
+  /** Names of the nodes to start now, in order. */
+  readonly start: readonly string[];
+  /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if verdicts cause it. */
+  readonly blocker: BlockerOfPolicy | undefined;
+  /** Waiting nodes whose agents are to be asked to stage the update. */
+  readonly toStage?: readonly string[];
+  /** Waiting nodes that the policy skips, by name. */
+  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly verdicts: ReadonlyMap<string, Verdict>;
+  /** Nodes whose health the answer rests on. */
+  readonly reliesOn: readonly string[];
+  readonly calls: readonly Call[];
+  /** Canaries whose soak has not ended. */
+  readonly soaking: readonly string[];
+  /** When the answer changes even if no object does, RFC 3339. */
+  readonly requeueAt: string | undefined;
+  readonly warnings?: readonly WindowWarning[];
+  /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
+  readonly progress: RolloutProgress | undefined;
+}

@@ -1,7 +1,9 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { checkDrain, type DrainCheckOptions, type NodeObjects } from '../../src/index.js';
+import { rulesOf } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/rollout/forecast/budgets.js';
+import { nodeInState } from '../../src/rollout/observe/nodes.js';
 import { budget, node, type NodeTraits, ownedBy, pod, since } from '../support/builders.js';
 
 const check = (objects: Partial<NodeObjects>, options?: Partial<DrainCheckOptions>) =>
@@ -89,10 +91,10 @@ describe('checkDrain', () => {
       { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: expect.stringContaining('no scale subresource') },
     ]);
     const model = modelBudgets({
-      nodes: [{ node: node('a'), state: 'waiting' }],
+      nodes: [nodeInState(node('a'), 'waiting')],
       pods: [pod('a')],
       budgets,
-      policy: {},
+      rules: rulesOf({}),
       maxUnavailable: 1,
     });
     expect(model.impossible('a')?.cause).toContain('no scale subresource');

@@ -43,7 +43,9 @@ it('what the first conductors would drop from the progress is stored beside it, 
     ['tracked', 'baselines'],
   ]);
   expect(readConductorRecord(lease)).toMatchObject({ value: { progress: expect.stringContaining('nvidia.com/gpu') } });
-  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { tracked: 1 } }))).toMatchObject({ value: { progress: undefined } });
+  expect(readConductorRecord(leaseWith({ ...record, moreProgress: { tracked: 1 } }))).toMatchObject({
+    error: { code: 'RECORD_UNREADABLE' },
+  });
 });
 
 it('a resolved policy can be read back', () => {

@@ -39,23 +39,23 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor never takes over the slot of one that died',
     breaks: 'progress',
-    file: 'drivers/manual/plan.ts',
-    find: ' && !pending.has(name)',
+    file: 'drivers/manual/driver.ts',
+    find: ' || pending.has(each.name)',
     replace: '',
     shownBy: conducted({}, 'crash'),
   },
   {
     name: 'a conductor ignores the window',
     breaks: 'window',
-    file: 'drivers/manual/plan.ts',
-    find: '    policy: withPodHold(policy),\n    freeSlots',
-    replace: '    policy: { ...policy, window: undefined },\n    freeSlots',
+    file: 'drivers/manual/driver.ts',
+    find: 'resolvePolicy(withPodHold(policy))',
+    replace: 'resolvePolicy({ ...policy, window: undefined })',
     shownBy: conducted({}, 'window'),
   },
   {
     name: 'a conductor gives the slot of a lost node to another',
     breaks: 'lost',
-    file: 'rollout/starts.ts',
+    file: 'rollout/gates/starts.ts',
     find: 'given.freeSlots - slotsOfVerdicts(given, seen)',
     replace: 'given.freeSlots',
     shownBy: alone({}, 'deletion'),
@@ -63,7 +63,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor forgets a node that was not ready when it was deleted',
     breaks: 'lost',
-    file: 'rollout/health/tracks.ts',
+    file: 'rollout/observe/tracks.ts',
     find: "if (track.state === 'waiting' ||",
     replace: "if (track.state === 'unhealthy' || track.state === 'worse' || track.state === 'waiting' ||",
     shownBy: alone({}, 'outage', 'deletion'),
@@ -71,7 +71,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor trusts a canary that disappeared during an outage',
     breaks: 'lost',
-    file: 'drivers/manual/view.ts',
+    file: 'drivers/manual/driver.ts',
     find: "snapshot.isAfterGap === true ? 'unseen' : undefined",
     replace: 'undefined',
     shownBy: alone({ soak: true }, 'deletion', 'gap'),
@@ -79,7 +79,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor takes a node that registers again for updated',
     breaks: 'lost',
-    file: 'rollout/health/tracks.ts',
+    file: 'rollout/observe/tracks.ts',
     find: "(found.state === 'done' && found.hasSuccess !== true)",
     replace: 'false',
     shownBy: alone({}, 'deletion'),
@@ -87,7 +87,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor holds a healthy canary that was removed against the rollout',
     breaks: 'excused',
-    file: 'drivers/manual/view.ts',
+    file: 'drivers/manual/driver.ts',
     find: "snapshot.isAfterGap === true ? 'unseen' : undefined",
     replace: "'unseen'",
     shownBy: alone({ soak: true }, 'deletion'),
@@ -103,7 +103,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor overlooks a crash that was over before it looked',
     breaks: 'canary',
-    file: 'rollout/health/pods.ts',
+    file: 'rollout/observe/pods.ts',
     find: 'others: [...crashes, ...',
     replace: 'others: [...',
     shownBy: alone({ soak: true }, 'pod crash'),
@@ -111,7 +111,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done without the last checks',
     breaks: 'done',
-    file: 'rollout/starts.ts',
+    file: 'rollout/gates/starts.ts',
     find: 'policyBlocker(seen) : lastWaveBlocker(seen)',
     replace: 'policyBlocker(seen) : undefined',
     shownBy: alone({ nodes: 1, soak: true, faults: 0 }),
@@ -119,7 +119,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done while an updated node is not ready',
     breaks: 'done',
-    file: 'rollout/health/tracks.ts',
+    file: 'rollout/observe/tracks.ts',
     find: 'return isDown && ',
     replace: 'return false && ',
     shownBy: alone({}, 'outage', 'deletion'),
@@ -127,7 +127,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor waits for a node that was set aside',
     breaks: 'progress',
-    file: 'rollout/health/tracks.ts',
+    file: 'rollout/observe/tracks.ts',
     find: 'context.setAside?.has(name) || ',
     replace: '',
     shownBy: alone({}, 'deletion'),

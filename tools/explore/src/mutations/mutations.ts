@@ -40,9 +40,9 @@ const anyTwo: Partial<Configuration> = { nodes: 2, lag: 1, decisions: 'in any or
 
 const select = 'rollout/steps/select.ts';
 const store = 'drivers/machines/steps/select.ts';
-const limit = 'rollout/limit.ts';
-const gate = 'rollout/starts.ts';
-const track = 'rollout/health/tracks.ts';
+const limit = 'rollout/gates/limit.ts';
+const gate = 'rollout/gates/starts.ts';
+const track = 'rollout/observe/tracks.ts';
 const encode = 'node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
@@ -190,7 +190,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'wait for evictions for ever',
     '9 progress',
-    'rollout/drain.ts',
+    'rollout/steps/drain.ts',
     ['timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
     { evictions: 'are always refused', deadlines: true },
   ),
@@ -220,8 +220,8 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'never count a lost node as failed',
     '10 lost: the time',
-    'rollout/steps/starts.ts',
-    ['Date.parse(missingSince) + timeoutOf(driver.updateTimeout, policy.updateTimeoutMilliseconds)', 'Date.UTC(2030, 0)'],
+    'rollout/gates/candidates.ts',
+    ['deadlineOf: driver.deadlineOf,', 'deadlineOf: () => Date.UTC(2030, 0),'],
     { faults: 1, deadlines: true },
   ),
   mutation('judge a canary by the cache', '11 canary', select, ['starts?.reliesOn ?? []', '[]'], {

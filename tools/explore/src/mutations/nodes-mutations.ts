@@ -28,8 +28,8 @@ export const nodesMutations: readonly Mutation[] = [
   mutation(
     'planNodes is complete before the last node is back',
     '9 complete',
-    'drivers/nodes/summary.ts',
-    ["member.isUpdated && phase === 'Idle'", 'member.isUpdated'],
+    'rollout/status/wait.ts',
+    ['state: isUnfinished ?', "state: isUpdated ? 'done' : isUnfinished ?"],
     pool({ faults: 0 }),
   ),
   mutation('planNodes forgets a lost node', '10 lost', driver, ['({ progress: record?.progress,', '({ progress: undefined,'], pool({})),

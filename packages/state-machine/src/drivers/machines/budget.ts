@@ -1,7 +1,7 @@
 import type { MachineSet } from '@gardener-inplace/api';
 import { countOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
-import { resolveLimit, useOfLimit } from '../../rollout/limit.js';
+import { resolveLimit, useOfLimit } from '../../rollout/gates/limit.js';
 import type { Budget } from '../../rollout/types.js';
 import { atLeastOne, type Fenceposts, limitsOf } from './fenceposts.js';
 import { isDeleted } from './ownership.js';

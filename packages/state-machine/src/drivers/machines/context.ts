@@ -2,7 +2,9 @@ import { type Machine, marks } from '@gardener-inplace/api';
 import { lastUpdateTimes } from '../../node/history.js';
 import type { NodeMarks } from '../../node/marks.js';
 import { nameOf } from '../../objects/helpers.js';
-import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
+import { withStanding } from '../../rollout/observe/nodes.js';
+import type { UpdateContext } from '../../rollout/steps/driver.js';
+import type { RolloutNode } from '../../rollout/types.js';
 import { isLeaving, isWorking } from './budget.js';
 import type { Preservation } from './preservation.js';
 import type { Member, PoolView } from './view.js';
@@ -13,7 +15,7 @@ export interface MachineNode extends RolloutNode {
 }
 
 /** What the steps of this driver decide on: the core's rollout, and the objects beside the nodes. */
-export interface StepContext extends RolloutContext<MachineNode> {
+export interface StepContext extends UpdateContext<MachineNode> {
   readonly view: PoolView;
   readonly preservation: Preservation;
   /** Undefined if the member has no node. */
@@ -38,7 +40,7 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
   const { node, state, machine, deployment, phase, isUpdated, isGoing, isAvailable } = member;
   if (node === undefined || state === undefined) return undefined;
   const { spec } = deployment.object;
-  return {
+  return withStanding(view, {
     member,
     name: nameOf(node),
     node,
@@ -48,7 +50,7 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
     // Its machine needs a set to move to.
     target: deployment.newSet && deployment.hash,
     isUpdated: isUpdated && !mustBeUpdatedBack(member, state.marks),
-    isAuto: deployment.isAuto,
+    selection: deployment.isAuto ? 'ours' : 'by-person',
     isPaused: spec.paused === true,
     isLeaving: isLeaving(deployment),
     isGoing,
@@ -66,5 +68,5 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
       wantedTaints: spec.template.spec.nodeTemplate?.spec?.taints,
       isTaintedByManager: member.set.metadata?.annotations?.[marks.preferNoSchedule] !== undefined,
     },
-  };
+  });
 }

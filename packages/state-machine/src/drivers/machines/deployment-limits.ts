@@ -1,7 +1,7 @@
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
-import type { Slot } from '../../rollout/record.js';
+import type { Slot } from '../../rollout/record/record.js';
 import type { NodeGroup } from '../../rollout/types.js';
 import { budgetOf, isWorking } from './budget.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView } from './view.js';

@@ -3,16 +3,19 @@ import { decodeNode } from '../../node/decode.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, lazy, listed, nameOf, own } from '../../objects/helpers.js';
+import { timeoutOf } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { createRollout } from '../../rollout/create.js';
-import { notBack, outageOf } from '../../rollout/limit.js';
-import { removalOfLeaving } from '../../rollout/nodes.js';
-import { isLeftOut } from '../../rollout/set-aside.js';
+import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
+import { notBack, outageOf } from '../../rollout/gates/limit.js';
+import { removalOfLeaving } from '../../rollout/observe/nodes.js';
+import { isLeftOut } from '../../rollout/record/set-aside.js';
+import type { UpdateDriver } from '../../rollout/steps/driver.js';
 import type { Driver, Pool } from '../../rollout/types.js';
 import { budgetOf, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from './budget.js';
 import { isFailedAndKept, type MachineNode, machineNodeOf, type StepContext } from './context.js';
 import { deploymentGroups } from './deployment-limits.js';
 import { preservationOf, whyPreserved } from './preservation.js';
+import { unreadableRecord } from './record.js';
 import type { SnapshotInput } from './snapshot.js';
 import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { appliedConfiguration, judgeSuccess, whyUnconfirmed } from './success.js';
@@ -33,13 +36,16 @@ export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: stri
   return { ...rollout, ...facts, nodeOf: (member) => byMember().get(member) };
 }
 
-function driverOf(pool: Pool<MachineNode>, facts: Pick<StepContext, 'view' | 'policy' | 'now' | 'preservation'>): Driver<MachineNode> {
+function driverOf(
+  pool: Pool<MachineNode>,
+  facts: Pick<StepContext, 'view' | 'policy' | 'now' | 'preservation'>,
+): UpdateDriver<MachineNode> {
   const { view, policy, now, preservation } = facts;
   const { snapshot } = view;
   const groups = lazy(() => deploymentGroups(view, policy, notBack({ ...pool, policy, now })));
   return {
     limit: budgetOf(view, policy),
-    unreadable: view.isUnclear ? malformedDeployment : undefined,
+    unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(snapshot),
     prerequisite: () => surgeBlocker(view),
     objection({ member }) {
       if (member.isScaledDown) return { code: 'SCALED_DOWN', cause: 'the cluster autoscaler chose its machine for deletion' };
@@ -59,8 +65,8 @@ function driverOf(pool: Pool<MachineNode>, facts: Pick<StepContext, 'view' | 'po
 
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) => target === member.deployment.hash || setWithHash(member, target) !== undefined,
-    checksum: snapshot.expected?.checksum,
-    startedAt: rolloutStart(view),
+    staging: { checksum: snapshot.expected?.checksum },
+    disruptions: disruptionsOfPool(pool, policy, rolloutStart(view)),
 
     hasMachineController: snapshot.isMachineControllerRunning,
 
@@ -77,7 +83,8 @@ function driverOf(pool: Pool<MachineNode>, facts: Pick<StepContext, 'view' | 'po
     isProtected: ({ member }) => preservation.kept.has(member),
     removalOf: removalsOf(view),
     missingCount: missingNodes(view),
-    updateTimeout: view.members.find(({ deployment }) => deployment.isAuto)?.machine.spec.inPlaceUpdateTimeout,
+    deadlineOf: (_, since) =>
+      Date.parse(since) + timeoutOf(view.members[0]?.machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds),
   };
 }
 
@@ -129,7 +136,6 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
       return missingNodes(view) > 0 ? 'unseen' : undefined;
     }
     const { node, state, phase, deployment } = member;
-    if (!deployment.isAuto) return 'elsewhere';
     const isLeavingPool = member.isGoing || member.isScaledDown || isLeaving(deployment);
     if (node === undefined || state === undefined) return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
     return isLeavingPool || whyBeingRemoved(node) !== undefined ? removalOfLeaving(node, { ...state, phase }, uid) : undefined;

@@ -2,8 +2,9 @@ import { marks } from '@gardener-inplace/api';
 import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
-import type { SelectionStop } from '../../rollout/gates.js';
-import { budgetReason, doneReason, reasons, untilDrained, updateReasonIn } from '../../rollout/reasons.js';
+import { reasons } from '../../objects/reasons.js';
+import type { SelectionStop } from '../../rollout/gates/gates.js';
+import { budgetReason, doneReason, untilDrained, updateReasonIn } from '../../rollout/status/reasons.js';
 import type { StepContext } from './context.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
 import { type DeploymentView, type Member, nodeNameOf, type PoolView } from './view.js';
@@ -51,7 +52,8 @@ export const whyNoNode = (member: Member): Blocker =>
 export function managerReason(member: Member, context: StepContext): Blocker {
   const each = context.nodeOf(member);
   if (each === undefined) return whyNoNode(member);
-  const { name, node, phase, isUpdated, isAuto } = each;
+  const { name, node, phase, isUpdated } = each;
+  const { isAuto } = member.deployment;
   if (each.isGoing) return reasons.deleted;
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;

@@ -1,30 +1,34 @@
 import { requireTimestamp } from '@gardener-inplace/api';
-import { blocked, type Blocker, blockerOf, withFacts } from '../../objects/blocker.js';
+import { type Blocker, withFacts } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Leader } from '../../objects/leader.js';
 import type { Unreadable } from '../../objects/shape.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import type { CheckResult } from '../../rollout/calls/types.js';
-import { type Evidence, evidenceOf, quoted } from '../../rollout/evidence.js';
-import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/explain.js';
-import type { SelectionStop } from '../../rollout/gates.js';
-import { verdictBlocker } from '../../rollout/health/tracks.js';
-import { isAboutHealth } from '../../rollout/policy-gates.js';
-import { reasons } from '../../rollout/reasons.js';
-import { absentNodeReport, budgetWith, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../rollout/report.js';
-import type { Starts } from '../../rollout/start-types.js';
-import type { Budget } from '../../rollout/types.js';
-import { agreed, poolVersions, type PoolVersions } from '../../rollout/versions.js';
-import { isFailedAndKept, type StepContext } from './context.js';
+import type { CheckResult } from '../../rollout/gates/calls/types.js';
+import type { SelectionStop } from '../../rollout/gates/gates.js';
+import { verdictBlocker } from '../../rollout/observe/tracks.js';
+import { type Evidence, evidenceOf, quoted } from '../../rollout/status/evidence.js';
+import { notesOn, selectionStop } from '../../rollout/status/explain.js';
+import {
+  absentNodeReport,
+  budgetWith,
+  type NodeReport,
+  nodeReport,
+  type PoolWarning,
+  setAsideWarnings,
+} from '../../rollout/status/report.js';
+import type { PoolStatus } from '../../rollout/status/status.js';
+import { agreed, poolVersions, type PoolVersions } from '../../rollout/status/versions.js';
+import type { Budget, Starts } from '../../rollout/types.js';
+import type { StepContext } from './context.js';
 import { contextOf } from './driver.js';
-import { managerReason, managerStop, whyNoNode } from './explain-manager.js';
+import { managerStop } from './explain-manager.js';
 import { decisionsOf } from './plan.js';
-import { whyPreserved } from './preservation.js';
 import type { SnapshotInput } from './snapshot.js';
-import { healthOf } from './steps/health.js';
+import { judgeMachines } from './status.js';
 import { templateVersionOf } from './template.js';
-import { leftOut, type Member, nodeNameOf, type PoolView } from './view.js';
-import { isPolicyMissing, warningsOf } from './warnings.js';
+import { type Member, nodeNameOf, type PoolView } from './view.js';
+import { warningsOf } from './warnings.js';
 
 /** The state of a pool, with a reason for everything that waits. */
 export interface PoolReport {
@@ -36,6 +40,8 @@ export interface PoolReport {
   readonly failed: number;
   /** Every machine exists, is updated and back in service, and the policy's health checks have passed. */
   readonly isComplete: boolean;
+  /** Where the pool stands, and whether it needs a person. */
+  readonly poolStatus: PoolStatus;
   /** From which versions to which the pool is updated. Absent if none is known. */
   readonly versions?: PoolVersions;
   /** Why no more nodes are selected; undefined while selection continues. */
@@ -66,28 +72,23 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
-  const aside = leftOut(view);
   const verdicts: Starts['verdicts'] = starts?.verdicts ?? new Map();
-  const isProven =
-    starts === undefined || (starts.progress === undefined && !isAboutHealth(starts.blocker) && !isPolicyMissing(view, context.policy));
   // The machine of a node that is gone for good may stay.
-  const members = view.members.filter((member) => member.node !== undefined || !aside.includes(member));
+  const isOver = ({ node, isUpdated, phase }: Member): boolean => node === undefined || (isUpdated && phase === 'Idle');
   const shown = view.members.map(nodeNameOf);
-  const failed = view.members.filter((member) => member.phase === 'Failed' && !aside.includes(member)).map(nodeNameOf);
   const stop = isManaged ? undefined : selectionStop(context);
   const evidence = evidenceOf(context.cluster);
-  const reasonOf = (member: Member): Blocker =>
-    isManaged
-      ? managerReason(member, context)
-      : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ?? memberReason(member, context, stop?.blocker));
+  const { status, reasonOf } = judgeMachines(context);
+  const poolStatus = status();
   return {
     budget: budgetWith(verdicts, context),
     updated: countOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member))),
-    failed: new Set([...failed, ...[...verdicts].filter(([, { isFailed }]) => isFailed).map(([name]) => name)]).size,
-    isComplete: isProven && members.every(({ phase, isUpdated }) => isUpdated && phase === 'Idle') && view.members.length === view.replicas,
+    failed: poolStatus.counts.failed,
+    isComplete: poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
+    poolStatus,
     ...versionsIn(view),
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
-    selection: isManaged ? managerStop(view) : (stop?.code as SelectionStop | undefined),
+    selection: isManaged ? managerStop(view) : selectionOf(stop?.code),
     warnings: [
       ...warningsOf(context),
       ...((isManaged ? undefined : context.starts().warnings) ?? []),
@@ -104,6 +105,16 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     leader: view.snapshot.leader,
   };
 }
+
+/**
+ * The `poolStatus` of `explain` alone, which costs less. Use it in a controller, for metrics and Events.
+ *
+ * @example statusOfPool(snapshot, policy, now).needsPerson?.detail
+ */
+export const statusOfPool = (pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolStatus =>
+  judgeMachines(contextOf(pool, policy, requireTimestamp(time, 'statusOfPool: now'))).status();
+
+const selectionOf = (code: string | undefined) => (code === 'RECORD_UNREADABLE' ? 'UNREADABLE' : code) as SelectionStop | undefined;
 
 function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolReport, 'versions'> {
   return poolVersions(
@@ -136,14 +147,4 @@ function lastOperation({ machine }: Member, { code }: Blocker): readonly string[
   const { state, description } = machine.status?.lastOperation ?? {};
   const isAboutMachine = code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';
   return isAboutMachine && description && state !== 'Successful' ? [`its Machine reports: ${quoted(description)}`] : [];
-}
-
-/** What the Machine shows comes before what the node does. */
-function memberReason(member: Member, context: StepContext, stop: Blocker | undefined): Blocker {
-  const replacement = healthOf(context, member)?.blocked;
-  if (replacement !== undefined) return blocked('REPLACEMENT_BLOCKED', replacement);
-  if (isFailedAndKept(context, member) && !member.holdsSlot) return blockerOf(whyPreserved(member));
-  const each = context.nodeOf(member);
-  if (each === undefined) return whyNoNode(member);
-  return member.isGoing ? reasons.deleted : phaseReason(context, each, stop);
 }

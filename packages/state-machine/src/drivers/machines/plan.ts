@@ -2,9 +2,9 @@ import { requireTimestamp } from '@gardener-inplace/api';
 import type { DrainPlan } from '../../drain/plan.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import type { Call } from '../../rollout/calls/types.js';
+import type { Call } from '../../rollout/gates/calls/types.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
-import { drainOf } from '../../rollout/drain.js';
+import { drainOf } from '../../rollout/steps/drain.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { planOpenings } from '../../rollout/steps/closing.js';
 import { planReleases } from '../../rollout/steps/release.js';
@@ -81,7 +81,7 @@ export function dueCalls(snapshot: SnapshotInput, policy: PoolPolicy, time: stri
   const now = requireTimestamp(time, 'dueCalls: now');
   if (!policy.checks?.length && !policy.hooks?.length) return [];
   const context = contextOf(snapshot, policy, now);
-  return isOurs(context) ? context.starts().calls : [];
+  return isOurs(context) && context.driver.unreadable === undefined ? context.starts().calls : [];
 }
 
 const isOurs = ({ view }: StepContext): boolean => !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
@@ -119,5 +119,5 @@ export function requeueAfter(found: SnapshotInput, time: string | Date): number 
       phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || machinePhase === 'Failed' || (node !== undefined && !isReady),
   );
   const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
-  return requeueDelay(snapshot, isMoving || isIncomplete || record?.progress !== undefined, now);
+  return requeueDelay(snapshot, isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined, now);
 }

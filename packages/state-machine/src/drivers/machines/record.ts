@@ -1,6 +1,8 @@
 import { type MachineDeployment, marks } from '@gardener-inplace/api';
-import { parseJson } from '../../objects/helpers.js';
-import { type PoolRecord, recordOf } from '../../rollout/record.js';
+import { nameOf, parseJson } from '../../objects/helpers.js';
+import { recordUnreadable } from '../../objects/reasons.js';
+import { type PoolRecord, recordOf, wholeRecordOf } from '../../rollout/record/record.js';
+import type { PoolSnapshot } from './snapshot.js';
 
 /** The deployment that holds the pool's record: the first by name that is not being deleted. */
 export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
@@ -40,3 +42,12 @@ export function formerHolders(deployments: readonly MachineDeployment[]): readon
 /** The nodes in the records of a pool. They belong into its snapshot even if their machine has left the pool. */
 export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
   Object.keys(poolRecordOf(deployments)?.selected ?? {});
+
+/** Why no node starts if a record is there but cannot be read whole. machine-controller-manager reads none. */
+export function unreadableRecord({ deployments, leader }: PoolSnapshot) {
+  const isDamaged = (text: string | undefined): boolean => text !== undefined && wholeRecordOf(parseJson(text)) === undefined;
+  const found = deployments.find(
+    ({ metadata }) => leader !== 'machine-controller-manager' && isDamaged(metadata?.annotations?.[marks.poolRecord]),
+  );
+  return found && recordUnreadable(`the annotation ${marks.poolRecord} of MachineDeployment ${nameOf(found)}`);
+}

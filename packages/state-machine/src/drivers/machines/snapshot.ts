@@ -14,7 +14,7 @@ import type { Leader } from '../../objects/leader.js';
 import { inOrder, type ObjectInput, readList } from '../../objects/read.js';
 import { flag, list, map, object, readAs, type Shape, text, type Unreadable } from '../../objects/shape.js';
 import { factShapes } from '../../objects/shapes.js';
-import type { CallAnswer } from '../../rollout/calls/types.js';
+import type { CallAnswer } from '../../rollout/gates/calls/types.js';
 
 /** The objects of one pool. They may come from a cache, because every write has a precondition. */
 export interface PoolSnapshot {
@@ -55,6 +55,11 @@ export interface PoolSnapshot {
   readonly attachedNames?: Readonly<Record<string, string>>;
   /** By node name: why it must not be selected now, for example a preflight's verdict. */
   readonly blockers?: Readonly<Record<string, string>>;
+  /**
+   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others. Leave a
+   * node out now and then to try it again. Default: none.
+   */
+  readonly unwritable?: Readonly<Record<string, string>>;
   /** What an updated node looks like. Used to confirm the success of agents that record no attempt. See `agentSecretOf` for `checksum`. */
   readonly expected?: { readonly checksum?: string; readonly kubeletVersion?: string };
   /**

@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import type { NodeMarks } from '../../node/marks.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import type { Success } from '../../rollout/types.js';
+import type { Success } from '../../rollout/steps/driver.js';
 import type { PoolSnapshot } from './snapshot.js';
 import { isGrowthOff, templateVersionOf, wantedOf } from './template.js';
 import type { Member } from './view.js';

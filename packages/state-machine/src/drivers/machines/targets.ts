@@ -13,7 +13,7 @@ const changeAllowance = 2 * minute;
  * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
  * changes before the soak has ended joins the rollout. If it changes later, the soak does not cover it.
  */
-export function followTargets({ deployments, record }: PoolView, { canary }: Rules, now: string): Targets {
+export function followTargets({ deployments, record, isAuto }: PoolView, { canary }: Rules, now: string): Targets {
   const { progress, templateHash } = record ?? {};
   const stored = progress?.targets;
   const storedOf = ({ object }: DeploymentView): string | undefined => own(stored, nameOf(object));
@@ -22,7 +22,7 @@ export function followTargets({ deployments, record }: PoolView, { canary }: Rul
     stored === undefined
       ? deployments.every(({ hash }) => hash !== templateHash)
       : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
-  const behind = isNewRollout ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each)) : [];
+  const behind = isNewRollout && isAuto ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each)) : [];
   // The canary of the new template would vouch for the old one.
   const unproven = behind.find(({ members }) => canary > 0 && (progress?.soakedAt === undefined || members.some(isInRollout)));
   const since = progress?.changingSince ?? now;
@@ -32,7 +32,7 @@ export function followTargets({ deployments, record }: PoolView, { canary }: Rul
     const help = until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${until} at most`;
     return { targets: stored, progress, changing: { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) } };
   }
-  const rolling = deployments.filter((each) => each.isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
+  const rolling = deployments.filter((each) => each.isAuto === isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));
   const targets = Object.fromEntries(
     rolling.map(({ object, hash }) => [nameOf(object), hash] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
   );

@@ -2,7 +2,7 @@ import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
-import { closedWarnings, lastingSilence, type PoolWarning } from '../../rollout/report.js';
+import { closedWarnings, lastingSilence, type PoolWarning } from '../../rollout/status/report.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';
 import { statedLimitsOf } from './fenceposts.js';
@@ -33,6 +33,7 @@ const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] 
   }),
   ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
   ...policyWarnings(policy, 'machines'),
+  ...(view.isAuto ? [] : policyWarnings(policy, 'by-hand')),
 ];
 
 /** The controller stores progress that the given policy would not. */

@@ -1,15 +1,15 @@
 import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { drainFacts, notesOf, risksOf } from '../../drain/check.js';
+import { notesOf, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { closedBy } from '../../node/closed.js';
 import type { PoolNode } from '../../node/pool-node.js';
-import { readableMetadata } from '../../objects/read.js';
-import { policyWarnings, type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import type { CheckResult } from '../../rollout/calls/types.js';
-import { type Evidence, evidenceOf } from '../../rollout/evidence.js';
-import { failingPods, startMilliseconds } from '../../rollout/health/nothing-starts.js';
-import { isAboutHealth } from '../../rollout/policy-gates.js';
-import { parseProgress } from '../../rollout/progress.js';
+import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
+import type { CheckResult } from '../../rollout/gates/calls/types.js';
+import { isAsked } from '../../rollout/gates/staging.js';
+import { failingPods, startMilliseconds } from '../../rollout/observe/nothing-starts.js';
+import { parseProgress } from '../../rollout/record/progress.js';
+import { isLeftOut } from '../../rollout/record/set-aside.js';
+import { type Evidence, evidenceOf } from '../../rollout/status/evidence.js';
 import {
   absentNodeReport,
   closedWarnings,
@@ -18,13 +18,12 @@ import {
   nothingStarts,
   type PoolWarning,
   setAsideWarnings,
-} from '../../rollout/report.js';
-import { isLeftOut, setAsideNodes } from '../../rollout/set-aside.js';
-import { isAsked } from '../../rollout/staging.js';
-import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../rollout/versions.js';
+} from '../../rollout/status/report.js';
+import type { PoolStatus } from '../../rollout/status/status.js';
+import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../rollout/status/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
-import { hasVerdict, isOutdated, isTimedOut, type ReasonContext, reasonOf } from './reasons.js';
+import { hasVerdict, isOutdated, isTimedOut, judgeConducted, type ReasonContext, reasonContext, reasonOf } from './reasons.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot } from './types.js';
 
@@ -48,6 +47,8 @@ export interface NodePoolReport {
   readonly isRolling: boolean;
   /** The pool has had an in-place update, no node needs another, and the last ones have passed the conductor's checks. */
   readonly isComplete: boolean;
+  /** Where the pool stands, and whether it needs a person. */
+  readonly poolStatus: PoolStatus;
   /** From which versions to which the pool is updated. Absent if none is known. */
   readonly versions?: PoolVersions;
   /** Maximum number of unavailable nodes, if a conductor or the policy sets one. */
@@ -78,23 +79,16 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   // Without a request no conductor may be running, and then a node waits for its selection.
   const stages = members.some(({ node }) => isAsked(node));
   const snapshot = { ...cluster, pool: pool.name, lease, shootInfo, replicas };
-  const plan = pool.isRolling || record ? decideConductor(snapshot, policy, now, stages).plan : undefined;
+  const isPlanned = pool.isRolling || record !== undefined || !stored.ok;
+  const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, stages);
+  const plan = isPlanned ? found : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
   const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
   const progress = parseProgress(record?.progress);
-  const setAside = setAsideNodes([readableMetadata(lease)], cluster.nodes, progress);
+  const { setAside } = rollout;
   const limit = policy.maxUnavailable === undefined ? undefined : plan?.maxUnavailable;
-  const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
-  const context: ReasonContext = {
-    facts: drainFacts(cluster, { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) }),
-    blocker: plan && currentBlocker(plan, limit),
-    conducted: new Map(plan?.nodes.map((node) => [node.name, node])),
-    unproven: new Set(isAboutHealth(plan?.blocker) && plan?.nodes.every(({ state }) => state === 'done') ? plan?.reliesOn : []),
-    setAside,
-    updateTimeoutMilliseconds,
-    isRolling,
-    now,
-  };
+  const blocker = plan && currentBlocker(plan, limit);
+  const context = { ...reasonContext(rollout, plan?.nodes ?? [], blocker), isRolling };
   const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
   const names = members.map(({ name }) => name);
   const judged = plan?.nodes.filter(hasVerdict) ?? [];
@@ -111,6 +105,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     away: counted([...members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined), ...judged].map(({ name }) => name)),
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
+    poolStatus: judgeConducted(rollout, found.nodes, blocker).status(),
     ...versionsIn(members, record),
     ...(progress?.checks && { checks: progress.checks }),
     limit,
@@ -163,7 +158,7 @@ function memberReport(member: PoolNode, isInPlace: boolean, context: ReasonConte
   const blocker = reasonOf(member, context);
   const isUpdated = isInPlace && phase === 'Idle' && !isOutdated(member) && blocker.code !== 'NODE_WORSE' && blocker.code !== 'NODE_LOST';
   const machine = node.metadata?.labels?.[marks.nodeMachineName] ?? '';
-  const notes = isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts));
+  const notes = isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts()));
   return {
     ...nodeReport(node, { machine, phase, isUpdated, blocker, notes, pods }, evidence),
     ...(isTimedOut(member, context) && { isTimedOut: true }),

@@ -1,12 +1,14 @@
 import { type Input, requireTimestamp } from '@gardener-inplace/api';
-import { isReady, nameOf } from '../../objects/helpers.js';
+import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { withPodHold } from '../../policy/rules.js';
 import { recovered, type RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
+import { lastingObstacle, lastingStop } from '../../rollout/forecast/input.js';
 import { simulate } from '../../rollout/forecast/simulate.js';
 import type { RolloutForecast } from '../../rollout/forecast/types.js';
+import { startInput } from '../../rollout/gates/candidates.js';
+import { asConducted, rolloutOfConductor } from './driver.js';
 import type { ConductorSnapshot } from './types.js';
-import { gateFacts, obstaclesOf, viewConductor } from './view.js';
+import { viewConductor } from './view.js';
 
 /**
  * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have finished,
@@ -21,15 +23,15 @@ export function forecastConductor(
 ): RolloutForecast {
   const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
   const view = viewConductor('forecastConductor', snapshot, policy, now);
-  const obstacles = obstaclesOf(view, policy, now);
   const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
-  const facts = gateFacts({ ...view, started }, snapshot, () => false);
-  const nodes = facts.nodes.map((each) => ({
-    ...each,
-    obstacle: each.state === 'waiting' ? obstacles.get(nameOf(each.node)) : undefined,
-    isDown: each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true),
-  }));
-  const { volumes, maxUnavailable } = view;
-  const input = { ...facts, nodes, budgets: view.budgets.map(recovered), volumes, maxUnavailable, policy: withPodHold(policy) };
+  const rollout = rolloutOfConductor({ ...view, started }, snapshot, policy, now);
+  const nodes = rollout.nodes.map((each) => {
+    const obstacle = each.state === 'waiting' ? lastingObstacle(rollout, each) : undefined;
+    const isDown = each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
+    return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };
+  });
+  const { pods, volumes, maxUnavailable } = view;
+  const stop = lastingStop(rollout);
+  const input = { ...startInput(rollout), nodes, pods, budgets: view.budgets.map(recovered), volumes, maxUnavailable, stop };
   return simulate('forecastConductor', input, { ...assumptions, now });
 }

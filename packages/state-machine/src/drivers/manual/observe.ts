@@ -3,12 +3,11 @@ import type { Phase } from '../../node/phase.js';
 import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { isTerminating } from '../../objects/helpers.js';
-import { outageOf } from '../../rollout/limit.js';
+import { outageOf } from '../../rollout/gates/limit.js';
+import type { NodeFacts } from '../../rollout/types.js';
 
 /** What a node's own labels, conditions and taints say about its update. */
-export interface ObservedNode {
-  readonly node: Node;
-  readonly name: string;
+export interface ObservedNode extends NodeFacts {
   readonly zone: string | undefined;
   readonly isCandidate: boolean;
   /** Labelled as selected without being a candidate. It would be drained as soon as the next rollout begins. */
@@ -24,7 +23,7 @@ export interface ObservedNode {
   readonly success: string | undefined;
   readonly succeededAt: string | undefined;
   /** An autoscaler or machine-controller-manager is removing the node. */
-  readonly isLeaving: boolean;
+  readonly isBeingRemoved: boolean;
 }
 
 const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
@@ -43,11 +42,25 @@ const outages: ReadonlySet<AwayReason | undefined> = new Set(['not-ready', 'cord
 const longestSuccess = 200;
 
 export function observeNode(node: Node): ObservedNode {
-  const { name, zone, phase, away, isFailed, hasStraySelection, marks } = poolNodeOf(node);
+  const { name, zone, phase, away, isFailed, hasStraySelection, marks, isReady } = poolNodeOf(node);
   const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
   return {
     node,
     name,
+    marks,
+    phase,
+    selection: 'handed-over',
+    // Only the Shoot and its machines show these.
+    target: undefined,
+    isOverdue: false,
+    isPaused: false,
+    isLeaving: false,
+    isGoing: false,
+    settings: {},
+    isUpdated: phase === 'Idle',
+    isReady,
+    isAvailable: away === undefined,
+    isWorking: away === undefined,
     zone: zone || undefined,
     isCandidate: marks.candidate,
     hasStraySelection,
@@ -58,7 +71,7 @@ export function observeNode(node: Node): ObservedNode {
     // It goes into the Lease, and a kubelet can write an annotation of any length.
     success: (succeededAt ?? marks.lastUpdate)?.slice(0, longestSuccess),
     succeededAt,
-    isLeaving: whyBeingRemoved(node) !== undefined,
+    isBeingRemoved: whyBeingRemoved(node) !== undefined,
   };
 }
 

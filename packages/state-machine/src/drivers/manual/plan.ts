@@ -5,18 +5,19 @@ import { readableMetadata } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { withPodHold } from '../../policy/rules.js';
-import { formatProgress, hasSoaked } from '../../rollout/progress.js';
-import type { Starts } from '../../rollout/start-types.js';
-import { decideStarts, startContext } from '../../rollout/starts.js';
+import { formatProgress, hasSoaked } from '../../rollout/record/progress.js';
+import type { Clock } from '../../rollout/record/stall.js';
+import type { Starts } from '../../rollout/types.js';
 import { closingWrites } from './closing.js';
+import { rolloutOfConductor } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
+import { judgeConducted } from './reasons.js';
 import { conductorLease, type ConductorRecord } from './record.js';
-import { withSettings } from './running-policy.js';
+import { hasPolicy, withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
-import { nodeStatuses, poolStatus, withEvidence } from './status.js';
-import type { BlockerOfConductor, ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
-import { type ConductorView, disruptionsOfConductor, gateFacts, obstaclesOf, takesSlot, viewConductor } from './view.js';
+import { courseOf, nodeStatuses, withEvidence } from './status.js';
+import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
+import { type ConductorView, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
 
 /**
@@ -40,36 +41,19 @@ export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, t
  *
  * @param stages false to leave out the wait for staging
  */
-export function decideConductor(
-  snapshot: ConductorSnapshot,
-  stated: PoolPolicy,
-  now: string,
-  stages = snapshot.isStagingDenied !== true,
-): { readonly plan: ConductorPlan; readonly view: ConductorView } {
+export function decideConductor(snapshot: ConductorSnapshot, stated: PoolPolicy, now: string, stages = snapshot.isStagingDenied !== true) {
   const view = viewConductor('planConductor', snapshot, stated, now);
-  const { maxUnavailable, pending, stored } = view;
+  const { maxUnavailable, stored } = view;
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
   const policy = withRecorded(stated, stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined);
-  const stop = stopReason(view, now);
-  const disruptions = disruptionsOfConductor(view, policy);
-  const obstacles = obstaclesOf(view, policy, now, disruptions);
-  const away = view.nodes.filter((seen) => takesSlot(view, seen));
-  // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
-  const isBlocked = (name: string): boolean => obstacles.has(name) || (pending.size > 0 && !pending.has(name));
-  const input = startContext({
-    ...gateFacts(view, snapshot, isBlocked),
-    policy: withPodHold(policy),
-    freeSlots: stop === undefined ? maxUnavailable - away.length : -1,
-    staging: stages ? {} : undefined,
-    admit: (ordered) => disruptions.reservations().admit(ordered),
-    isStopped: stop !== undefined,
-    restartsOpenNodes: snapshot.isAfterGap,
-    now,
-  });
-  const gate = decideStarts(input);
+  const rollout = rolloutOfConductor(view, snapshot, policy, now, stages);
+  const gate = rollout.starts();
+  const nodes = nodeStatuses(view, rollout);
+  const course = courseOf(view, rollout, nodes);
+  const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
-  const record = nextRecord(view, starting, gate, policy, now);
+  const record = nextRecord(view, starting, gate, judged.clock, policy, now);
   const isChanged = record !== undefined && stored.ok && record !== stored.value;
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
@@ -90,20 +74,19 @@ export function decideConductor(
   const wanted = [...others, ...requests, ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
   const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));
-  const nodes = nodeStatuses(view, gate, obstacles, now);
   const unwritten = new Set([
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
     ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
   ]);
-  const status =
-    stop === undefined
-      ? waitingFor([...unwritten], view, poolStatus(nodes, maxUnavailable, gate.blocker))
-      : { state: 'stopped' as const, blocker: stop };
+  const status = course.isHalted ? course : waitingFor([...unwritten], view, course);
   const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
   return {
     view,
+    rollout,
     plan: {
-      ...status,
+      state: status.state,
+      blocker: status.blocker,
+      poolStatus: judged.status(),
       ...warned,
       writes,
       nodes,
@@ -111,8 +94,8 @@ export function decideConductor(
       record,
       reliesOn: gate.reliesOn,
       ...(gate.calls.length > 0 && { calls: gate.calls }),
-      requeueAt: requeueAt(view, gate, now),
-    },
+      requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.stuckAt ?? NaN], now),
+    } satisfies ConductorPlan,
   };
 }
 
@@ -129,17 +112,12 @@ function waitingFor(names: readonly string[], { unwritable, stalled }: Conductor
   return { state: isOver ? 'waiting' : status.state, blocker: blocked('NODES_SKIPPED', `cannot write to ${listed(causes, 3)}`) };
 }
 
-function stopReason({ stored, record }: ConductorView, now: string): BlockerOfConductor | undefined {
-  if (!stored.ok) return blocked('RECORD_UNREADABLE', stored.error.detail);
-  if (record === undefined || record.endedAt !== undefined || !seemsAutomatic(record, now)) return undefined;
-  return blocked('POOL_SEEMS_AUTOMATIC', 'something else keeps selecting nodes, so the pool seems to be automatic');
-}
-
 /** Returns the stored record itself if nothing has to be written. */
 function nextRecord(
   view: ConductorView,
   starting: readonly ObservedNode[],
   gate: Starts,
+  clock: Clock,
   policy: PoolPolicy,
   now: string,
 ): ConductorRecord | undefined {
@@ -150,13 +128,21 @@ function nextRecord(
   );
   const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
   const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
-  if (JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
+  // What is planned depends on the policy, so only a conductor with the stored one writes for the clock's sake.
+  const isDue = clock.isDue && hasPolicy(record, policy);
+  if (!isDue && JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
-  return withSettings(next, policy, maxUnavailable);
+  return withSettings({ ...next, stall: clock.stall }, policy, maxUnavailable);
 }
 
-function requeueAt({ started, deadlineMilliseconds, record }: ConductorView, gate: Starts, now: string): string | undefined {
+function requeueAt(
+  { started, deadlineMilliseconds, record }: ConductorView,
+  gate: Starts,
+  more: readonly number[],
+  now: string,
+): string | undefined {
   const times = [
+    ...more,
     Date.parse(gate.requeueAt ?? ''),
     ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),
     ...(record !== undefined && seemsAutomatic(record, now) ? [Date.parse(now) + quietMilliseconds] : []),

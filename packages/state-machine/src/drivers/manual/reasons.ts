@@ -1,27 +1,34 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { risksOf } from '../../drain/check.js';
+import { drainFacts, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
 import { readyMarkSince } from '../../node/decode.js';
 import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
-import type { PoolNode } from '../../node/pool-node.js';
+import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
 import { startingTaint } from '../../node/taints.js';
 import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
-import { podName } from '../../objects/helpers.js';
-import { deadlineOf, reasons, updateReason, waitReason } from '../../rollout/reasons.js';
-import { setAsideBlocker, type SetAsideNodes } from '../../rollout/set-aside.js';
-import type { ConductorNode, ConductorPlan } from './types.js';
+import { lazy, podName } from '../../objects/helpers.js';
+import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { isAboutHealth } from '../../rollout/gates/policy.js';
+import { setAsideBlocker, type SetAsideNodes } from '../../rollout/record/set-aside.js';
+import { deadlineOf, updateReason, waitReason } from '../../rollout/status/reasons.js';
+import { judgePool } from '../../rollout/status/status.js';
+import { type Line, lineOf, lostLines, unwritableNodes } from '../../rollout/status/wait.js';
+import type { ConductorRollout } from './driver.js';
+import type { NodePool } from './node-pools.js';
+import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js';
 
 export interface ReasonContext {
-  readonly facts: DrainFacts;
+  readonly facts: () => DrainFacts;
   /** Why the policy or the limit lets no node start. */
   readonly blocker: ConductorPlan['blocker'];
   /** How a conductor sees each node. */
   readonly conducted: ReadonlyMap<string, ConductorNode>;
   /** Updated nodes that `blocker` is about, once no node is waiting that could show it. */
   readonly unproven: ReadonlySet<string>;
+  readonly unwritable: ConductorSnapshot['unwritable'];
   readonly setAside: SetAsideNodes;
   readonly updateTimeoutMilliseconds: number;
   readonly isRolling: boolean;
@@ -36,7 +43,10 @@ export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
   const conducted = context.conducted.get(member.name);
   const judged = hasVerdict(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
-  const recorded = setAsideBlocker(context.setAside, member.name) ?? judged;
+  const recorded =
+    setAsideBlocker(context.setAside, member.name) ??
+    judged ??
+    (member.isFailed ? undefined : refusedWrites(context.unwritable, member.name));
   if (recorded !== undefined) return recorded;
   const found = reasonByPhase(member, context);
   const isOverdue = !member.isFailed && conducted?.state === 'failed';
@@ -101,7 +111,7 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
     });
   const hold = holdBlocker(node, now);
   if (hold !== undefined) return hold;
-  const risk = isRolling ? undefined : risksOf(podsToDrain(member.pods), facts).find(({ effect }) => effect === 'blocks');
+  const risk = isRolling ? undefined : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
   if (risk !== undefined) return riskReason(risk, 'the next update will stall because ');
   if (isOutdated(member))
     return blocked('START', 'outdated', { help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates' });
@@ -122,8 +132,8 @@ function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: 
 function drainingReason({ pods, marks: found }: PoolNode, { facts, now }: ReasonContext): Blocker {
   if (found.reason === 'DrainSuccessful') return reasons.drained;
   const since = found.claim?.since ?? found.reasonSince;
-  const until = deadlineOf(since, facts.drainTimeoutMilliseconds ?? NaN, now);
-  return { ...leavingReason(podsToDrain(pods, since), facts), ...(until !== undefined && { until }) };
+  const until = deadlineOf(since, facts().drainTimeoutMilliseconds ?? NaN, now);
+  return { ...leavingReason(podsToDrain(pods, since), facts()), ...(until !== undefined && { until }) };
 }
 
 function leavingReason(leaving: readonly Pod[], facts: DrainFacts): Blocker {
@@ -134,4 +144,43 @@ function leavingReason(leaving: readonly Pod[], facts: DrainFacts): Blocker {
   if (first === undefined) return blocked('DRAIN', 'being drained');
   const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';
   return blocked('PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave`, { help: 'no action needed' });
+}
+
+export function reasonContext(
+  rollout: ConductorRollout,
+  nodes: readonly ConductorNode[],
+  blocker: ConductorPlan['blocker'],
+): ReasonContext {
+  const { cluster, policy, setAside, now } = rollout;
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = policy;
+  const isDone = nodes.every(({ state }) => state === 'done');
+  return {
+    facts: lazy(() => drainFacts(cluster as NodePool['cluster'], { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) })),
+    blocker,
+    conducted: new Map(nodes.map((node) => [node.name, node])),
+    unproven: new Set(isAboutHealth(blocker) && isDone ? rollout.starts().reliesOn : []),
+    unwritable: unwritableNodes(rollout),
+    setAside,
+    updateTimeoutMilliseconds,
+    isRolling: !isDone || blocker !== undefined,
+    now,
+  };
+}
+
+/** @param starting the nodes that get their slot with this plan */
+export function judgeConducted(
+  rollout: ConductorRollout,
+  nodes: readonly ConductorNode[],
+  blocker: ConductorPlan['blocker'],
+  starting?: readonly string[],
+) {
+  const context = reasonContext(rollout, nodes, blocker);
+  const members = rollout.nodes.map((each): Line => {
+    const line = lineOf(each, () => reasonOf(poolNodeOf(each.node, rollout.podsOn(each.name)), context));
+    // An update from before the pool was changed again is still one.
+    return each.state === 'waiting' && each.step !== undefined ? { ...line, state: 'updating' } : line;
+  });
+  const starts = rollout.starts();
+  const stop = blocker?.code === 'NODES_FAILED' ? reasons.nothingToSelect : blocker;
+  return judgePool(rollout, { lines: [...members, ...lostLines(starts, members)], stop, starts, starting });
 }

@@ -2,7 +2,7 @@
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { formatProgress, parseProgress, readProgress } from '../../rollout/progress.js';
+import { formatProgress, parseProgress, readProgress } from '../../rollout/record/progress.js';
 
 /**
  * The keys that the first conductors know. They discard a stored policy with any other, and roll on without window or soak. Later keys
@@ -51,10 +51,11 @@ export function splitProgress(text: string | undefined): { readonly progress?: s
   return Object.values(more).some((value) => value !== undefined) ? { progress: formatProgress(first), moreProgress: more } : {};
 }
 
-/** If one part is damaged, both count as that: a soak must not go on without its baselines. */
-export function joinProgress(text: string | undefined, more: unknown): { readonly progress?: string | undefined } {
-  const first = more === undefined ? undefined : parseProgress(text);
-  if (first === undefined) return {};
+/** Undefined if a part is damaged. The first conductors leave `more` behind when they end a rollout. */
+export function joinProgress(text: string | undefined, more: unknown): { readonly progress?: string } | undefined {
+  if (text === undefined) return {};
+  const first = parseProgress(text);
+  if (first === undefined || more === undefined) return first && {};
   const whole = isRecord(more) ? readProgress({ ...first, ...more }) : undefined;
-  return { progress: whole && formatProgress(whole) };
+  return whole && { progress: formatProgress(whole) };
 }

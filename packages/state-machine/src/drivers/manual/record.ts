@@ -57,6 +57,8 @@ export interface ConductorRecord {
   readonly finishedCount: number;
   /** State of the rollout policy: canaries, waves and durations. Opaque. */
   readonly progress?: string | undefined;
+  /** How long the pool has waited without progress. Opaque. */
+  readonly stall?: unknown;
 }
 
 /** The part of a Lease that a conductor reads. */
@@ -129,7 +131,8 @@ export function readConductorRecord(lease: Input<ConductorLease> | undefined): R
   const value = typeof text === 'string' ? parseJson(text) : undefined;
   if (recordShape.fits(value)) {
     const { morePolicy, moreProgress, ...record } = value as ConductorRecord & Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
-    return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy), ...joinProgress(record.progress, moreProgress) } };
+    const progress = joinProgress(record.progress, moreProgress);
+    if (progress !== undefined) return { ok: true, value: { ...record, ...joinPolicy(record.policy, morePolicy), ...progress } };
   }
   const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };

@@ -39,9 +39,12 @@ export function runningPolicyWrites(
 ): readonly ConductorWrite[] {
   const { record, maxUnavailable } = plan;
   if (!snapshot.lease || record === undefined || record.endedAt !== undefined) return [];
-  if (record.policyError === undefined && isSame(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)))) return [];
+  if (hasPolicy(record, policy)) return [];
   return [recordWrite(snapshot.pool, readableMetadata(snapshot.lease), withSettings(record, policy, maxUnavailable))];
 }
+
+export const hasPolicy = (record: ConductorRecord, policy: PoolPolicy): boolean =>
+  record.policyError === undefined && isSame(record.policy ?? {}, withoutDefinitions(canonicalPolicy(policy)));
 
 const isSame = (a: PoolPolicy, b: PoolPolicy): boolean =>
   (Object.keys({ ...a, ...b }) as (keyof PoolPolicy)[]).every((key) => JSON.stringify(a[key]) === JSON.stringify(b[key]));

@@ -1,6 +1,6 @@
 import { timestamp } from '../../objects/time.js';
-import { maxSlots } from '../../rollout/limit.js';
-import { isLeftOut, type SetAsideNodes } from '../../rollout/set-aside.js';
+import { maxSlots } from '../../rollout/gates/limit.js';
+import { isLeftOut, type SetAsideNodes } from '../../rollout/record/set-aside.js';
 import { isAway, isWaiting, type ObservedNode } from './observe.js';
 import type { ConductedUpdate, ConductorRecord, ConductorSlot } from './record.js';
 

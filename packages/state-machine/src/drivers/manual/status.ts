@@ -1,26 +1,26 @@
 import { agentProblemsOf } from '../../node/agent-problems.js';
-import { blocked, needsPerson, retryAdvice, withFacts } from '../../objects/blocker.js';
+import { blocked, hasTrait, needsPerson, retryAdvice, withFacts } from '../../objects/blocker.js';
 import { byName, listed } from '../../objects/helpers.js';
-import { closedNames } from '../../rollout/closing.js';
-import { evidenceOf, quoted } from '../../rollout/evidence.js';
-import { verdictBlocker } from '../../rollout/health/tracks.js';
-import { limitUsedUp } from '../../rollout/limit.js';
-import { isAboutCalls, isAboutHealth } from '../../rollout/policy-gates.js';
-import type { Starts } from '../../rollout/start-types.js';
-import type { ObservedNode } from './observe.js';
+import { nodeBlocker } from '../../rollout/gates/candidates.js';
+import { closedNames } from '../../rollout/gates/closing.js';
+import { limitUsedUp } from '../../rollout/gates/limit.js';
+import { isAboutHealth } from '../../rollout/gates/policy.js';
+import { verdictBlocker } from '../../rollout/observe/tracks.js';
+import { evidenceOf, quoted } from '../../rollout/status/evidence.js';
+import { asConducted, type ConductorRollout } from './driver.js';
+import { isWaiting, type ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
 import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
 /** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
-export function nodeStatuses(
-  view: ConductorView,
-  gate: Starts,
-  obstacles: ReadonlyMap<string, BlockerOfConductor>,
-  now: string,
-): readonly ConductorNode[] {
+export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): readonly ConductorNode[] {
+  const [gate, { now }] = [rollout.starts(), rollout];
   const nodes = new Map(
-    view.nodes.map((seen) => [seen.name, nodeStatus(view, seen, firstCause(gate.skipped.get(seen.name), obstacles.get(seen.name)))]),
+    rollout.nodes.map((each) => {
+      const obstacle = isWaiting(each) ? nodeBlocker(rollout, each) : undefined;
+      return [each.name, nodeStatus(view, each, firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)))];
+    }),
   );
   for (const [name, { code, cause, isFailed }] of gate.verdicts) {
     const state = isFailed ? 'failed' : code === 'NODE_WORSE' ? 'returning' : 'updating';
@@ -69,8 +69,19 @@ function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfC
   return isCandidate ? { ...base, state: 'waiting', detail: outOfService, blocker } : { ...base, state: 'done', detail: outOfService };
 }
 
-/** Sums the nodes up. `byPolicy` is why the rollout policy lets no node start. */
-export function poolStatus(
+/** Whether the conductor can go on, and why it starts no node. Unlike the pool's status, that does not change with time alone. */
+export function courseOf({ maxUnavailable }: ConductorView, rollout: ConductorRollout, nodes: readonly ConductorNode[]) {
+  const found = rollout.halt();
+  // The conductor has always named the limit, and the failures that stop it, in its own words.
+  const halt = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(found?.code ?? '')
+    ? undefined
+    : (found as BlockerOfConductor | undefined);
+  if (halt !== undefined && needsPerson(halt)) return { state: 'stopped', blocker: halt, isHalted: true } as const;
+  const { blocker } = rollout.starts();
+  return { ...sumUp(nodes, maxUnavailable, blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker)), isHalted: false };
+}
+
+function sumUp(
   nodes: readonly ConductorNode[],
   limit: number,
   byPolicy: BlockerOfConductor | undefined,
@@ -82,7 +93,7 @@ export function poolStatus(
   const blocker = byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
   if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
   // A conductor that ended now would leave a call unmade.
-  if (isAboutCalls(byPolicy)) return { state: 'waiting', blocker };
+  if (hasTrait(byPolicy, 'call')) return { state: 'waiting', blocker };
 
   const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
   if (areAllHeld && failed.length === 0)

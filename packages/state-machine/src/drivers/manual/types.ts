@@ -1,9 +1,10 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
-import type { Call, CallAnswer } from '../../rollout/calls/types.js';
-import type { PoolWarning } from '../../rollout/report.js';
-import type { BlockerOfPolicy } from '../../rollout/start-types.js';
+import type { Call, CallAnswer } from '../../rollout/gates/calls/types.js';
+import type { PoolWarning } from '../../rollout/status/report.js';
+import type { PoolStatus } from '../../rollout/status/status.js';
+import type { BlockerOfPolicy } from '../../rollout/types.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
 
 /** What a conductor reads from the cluster. */
@@ -81,9 +82,12 @@ export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' 
 export interface ConductorPlan {
   /**
    * `done`: no node needs an update, and the last ones have passed all checks. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may change by itself.
-   * `held`: only held nodes are left. `stopped`: a person has to act.
+   * `held`: only held nodes are left. `stopped`: a person has to act. Time alone never
+   * makes it `stopped`; `poolStatus` says when a wait has lasted too long.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
+  /** Where the pool stands, and whether it needs a person. */
+  readonly poolStatus: PoolStatus;
   /** Apply in order. If one fails, drop the rest, read again and plan again. */
   readonly writes: readonly ConductorWrite[];
   /** Why no further node starts. */

@@ -9,14 +9,16 @@ import { poolAnnotation } from '../../node/soft-taint.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
+import { recordUnreadable } from '../../objects/reasons.js';
 import { isMoment } from '../../objects/time.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
-import { createRollout } from '../../rollout/create.js';
-import { limitOfPolicy, outageOf, useOfLimit } from '../../rollout/limit.js';
-import { hasSlot, removalOfLeaving } from '../../rollout/nodes.js';
-import { formatRecord, type PoolRecord, recordOf, slotsOf } from '../../rollout/record.js';
-import { isLeftOut } from '../../rollout/set-aside.js';
-import type { Budget, Driver, Pool, RolloutNode, Success } from '../../rollout/types.js';
+import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
+import { limitOfPolicy, outageOf, useOfLimit } from '../../rollout/gates/limit.js';
+import { hasSlot, removalOfLeaving, withStanding } from '../../rollout/observe/nodes.js';
+import { formatRecord, type PoolRecord, slotsOf, wholeRecordOf } from '../../rollout/record/record.js';
+import { isLeftOut } from '../../rollout/record/set-aside.js';
+import type { Success, UpdateDriver } from '../../rollout/steps/driver.js';
+import type { Budget, NodeFacts, Pool, RolloutNode } from '../../rollout/types.js';
 import type { Leavers } from './summary.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
@@ -26,32 +28,32 @@ export interface NodesRecord extends PoolRecord {
   readonly startedAt?: string | undefined;
   /** Names the pool on its candidates, for as long as it may have any. */
   readonly id?: string | undefined;
+  /** The last generation of an InPlacePool that has been complete. */
+  readonly completed?: number | undefined;
 }
 
-export const formatNodesRecord = ({ startedAt, id, ...record }: NodesRecord): string =>
-  JSON.stringify({ version: 1, startedAt, id, ...(JSON.parse(formatRecord(record)) as object) });
+export const formatNodesRecord = ({ startedAt, id, completed, ...record }: NodesRecord): string =>
+  JSON.stringify({ version: 1, startedAt, id, completed, ...(JSON.parse(formatRecord(record)) as object) });
 
-/** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
+/** Undefined if any part is damaged. */
 export function parseNodesRecord(text: string): NodesRecord | undefined {
   const value = parseJson(text);
-  const record = recordOf(value);
+  const record = wholeRecordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
-  const { startedAt, id, progress, selected } = value;
-  const isWhole =
-    (progress === undefined || record.progress !== undefined) &&
-    isRecord(selected) &&
-    Object.keys(selected).length === Object.keys(record.selected).length;
-  const began = typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined;
-  return isWhole ? { ...record, startedAt: began, id: typeof id === 'string' ? id : undefined } : undefined;
+  const { startedAt, id, completed } = value;
+  return {
+    ...record,
+    startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined,
+    id: typeof id === 'string' ? id : undefined,
+    completed: typeof completed === 'number' ? completed : undefined,
+  };
 }
-
-export const damagedRecord = blocked('RECORD_UNREADABLE', 'the record is damaged or was written by a newer version');
 
 /** What an InPlacePool knows beyond the snapshot of `planNodes`. */
 export interface Overlay {
   readonly pool: Pick<Pool, 'id' | 'isAuto' | 'isPaused'>;
-  readonly driver: Partial<Driver>;
-  readonly node: (each: RolloutNode) => RolloutNode;
+  readonly driver: Partial<UpdateDriver>;
+  readonly node: (each: NodeFacts) => NodeFacts;
   /** Whether a node outside the pool has its claim. */
   readonly hasClaimed: (node: Node) => boolean;
   /** The records of the other pools, and the nodes that may be away by one that cannot be read. */
@@ -61,7 +63,7 @@ export interface Overlay {
 
 /** The rollout of a pool of nodes without Machines. */
 export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions, overlay?: Overlay) {
-  const { target, evictions, replicas, shootInfo, answers } = snapshot;
+  const { target, evictions, replicas, shootInfo, answers, unwritable } = snapshot;
   const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
   const names = new Set(members.map(nameOf));
   const others = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
@@ -72,7 +74,9 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     (overlay?.hasClaimed(node) ?? hasOurClaim(record, node)) ? { node, target, ...decodeNode(node) } : [],
   );
   const slots = slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]);
-  const nodes = states.map((state) => rolloutNodeOf(state, slots, options)).map((each) => overlay?.node(each) ?? each);
+  const nodes = states
+    .map((state) => rolloutNodeOf(state, slots, options))
+    .map((each) => withStanding({ slots, record }, overlay?.node(each) ?? each));
   const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
   const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords };
@@ -86,13 +90,13 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     record,
     slots,
     setAside: new Map(Object.entries(snapshot.setAside ?? {})),
-    cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, evictions, replicas, shootInfo, answers },
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, evictions, replicas, shootInfo, answers, unwritable },
     podsOn: indexPods(pods),
     ...overlay?.pool,
   };
-  const driver: Driver = {
+  const driver: UpdateDriver = {
     limit: limitOf(pool, policy, left),
-    unreadable: snapshot.record !== undefined && record === undefined ? damagedRecord : undefined,
+    unreadable: snapshot.record !== undefined && record === undefined ? recordUnreadable('the record') : undefined,
     gates: options.gates ?? [],
     unavailable: () =>
       nodes
@@ -100,7 +104,9 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
         .map(({ name, node }) => `${name} (${outageOf(node)})`),
 
     followTargets: () => ({ progress: record?.progress, isNewRollout: record !== undefined && record.templateHash !== target }),
-    startedAt: Date.parse(record?.startedAt ?? now),
+    disruptions: disruptionsOfPool(pool, policy, Date.parse(record?.startedAt ?? now)),
+    staging: {},
+    deadlineOf: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
     judgeSuccess: (each) => judgeSuccess(each, options),
     whyUnconfirmed: ({ marks: { attempt } }) =>
@@ -151,7 +157,7 @@ function rolloutNodeOf(
   { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
   slots: Pool['slots'],
   options: NodesOptions,
-): RolloutNode {
+): NodeFacts {
   const name = nameOf(node);
   const isGoing = isTerminating(node);
   const isAvailable = !isGoing && isReady(node) && !found.cordoned && startingTaint(node) === undefined && !holdsSlot(phase);
@@ -166,7 +172,7 @@ function rolloutNodeOf(
     phase,
     target,
     isUpdated: !hasToReport && (callerVerdict(node, options) ?? isNoted),
-    isAuto: true,
+    selection: 'ours',
     isOverdue: false,
     isPaused: false,
     isLeaving: false,

@@ -10,6 +10,7 @@ import type { RolloutAssumptions } from '../../rollout/forecast/assumptions.js';
 import { forecastInput } from '../../rollout/forecast/input.js';
 import { simulate } from '../../rollout/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../rollout/forecast/types.js';
+import { withStanding } from '../../rollout/observe/nodes.js';
 import { assignmentOf, revisionOf } from './assignment.js';
 import { planInPlacePool } from './plan-pool.js';
 import { rolloutOfInPlacePool } from './pool.js';
@@ -37,10 +38,13 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
   const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
   const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
   // A node without an answer is left out of the round, but the forecast has to name it.
-  const input = forecastInput({ ...rollout, nodes: rollout.nodes.map((each) => ({ ...each, isLeaving: false })) }, ({ name, phase }) => {
-    const obstacle = holdsSlot(phase) ? undefined : unknown(name);
-    return obstacle === undefined ? {} : { state: 'waiting', obstacle };
-  });
+  const input = forecastInput(
+    { ...rollout, nodes: rollout.nodes.map((each) => withStanding(rollout, { ...each, isLeaving: false })) },
+    ({ name, phase }) => {
+      const obstacle = holdsSlot(phase) ? undefined : unknown(name);
+      return obstacle === undefined ? {} : { state: 'waiting', obstacle };
+    },
+  );
   const wait = blocked('OTHER_POOL_FIRST', `${listed(given.pool.spec.after ?? [])} must be complete first`, { until: afterEndsAt });
   const stop = invalid ?? input.stop ?? (afterEndsAt === undefined ? undefined : wait);
   const forecast = simulate('forecastPool', { ...input, stop }, assumptions);

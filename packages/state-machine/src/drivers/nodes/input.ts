@@ -1,7 +1,7 @@
 import { isRecord, nearMisses, requireOptions } from '@gardener-inplace/api';
 import type { Shape } from '../../objects/shape.js';
 import { factShapes } from '../../objects/shapes.js';
-import { setAsideKinds } from '../../rollout/set-aside.js';
+import { setAsideKinds } from '../../rollout/record/set-aside.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
 /** Throws for whatever would otherwise be left out without notice: a plan without a node, a gate or a fact allows too much. */
@@ -19,6 +19,7 @@ const optionalFields: readonly (keyof NodesSnapshot)[] = [
   'shootInfo',
   'answers',
   'setAside',
+  'unwritable',
 ];
 
 const isDecision = (entry: unknown): boolean => isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
@@ -27,6 +28,7 @@ const maps: readonly (readonly [field: keyof NodesSnapshot, fits: Shape['fits'],
   ['evictions', factShapes.evictions.fits, 'eviction answers by pod UID'],
   ['replicas', factShapes.replicas.fits, 'integers by workload UID'],
   ['answers', factShapes.answers.fits, 'answers by call id, each with isOk, detail and at'],
+  ['unwritable', factShapes.unwritable.fits, 'causes by node name'],
   ['shootInfo', factShapes.shootInfo.fits, 'strings'],
   [
     'setAside',

@@ -7,8 +7,8 @@ import { nameOf } from '../../objects/helpers.js';
 import { type ObjectInput, readableNode } from '../../objects/read.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { resolvePolicy } from '../../policy/policy.js';
-import { markNode } from '../../rollout/nodes.js';
 import { opening } from '../../rollout/steps/closing.js';
+import { markNode } from '../../rollout/steps/driver.js';
 import { giveBack } from '../../rollout/steps/release.js';
 import { poolNamedIn } from './assignment.js';
 

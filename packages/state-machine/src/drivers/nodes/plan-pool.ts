@@ -1,27 +1,21 @@
-import {
-  type InPlacePool,
-  type InPlacePoolCondition,
-  type InPlacePoolStatus,
-  requireOptions,
-  requireTimestamp,
-} from '@gardener-inplace/api';
+import { type InPlacePool, type InPlacePoolStatus, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { hasOpenAttempt } from '../../node/history.js';
-import { holdsSlot, type Phase } from '../../node/phase.js';
-import { blocked, type Blocker, sentenceOf } from '../../objects/blocker.js';
-import { countOf, findCondition, nameOf, own } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { holdsSlot } from '../../node/phase.js';
+import { blocked, needsPerson } from '../../objects/blocker.js';
+import { nameOf, own } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
 import { decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
-import { budgetWith } from '../../rollout/report.js';
+import { budgetWith } from '../../rollout/status/report.js';
+import { poolVersions } from '../../rollout/status/versions.js';
 import { giveBack } from '../../rollout/steps/release.js';
 import type { Selection } from '../../rollout/steps/select.js';
-import { poolVersions } from '../../rollout/versions.js';
 import { parseTarget } from './assignment.js';
+import { conditionsOf, wasComplete } from './conditions.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
-import { isLasting, stuckOn, withNode } from './stuck.js';
-import { type Line, type Summary, summaryOf } from './summary.js';
+import { summaryOf } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 
 /** Reports expire without any change of an object. */
@@ -43,38 +37,44 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   requireOptions('planInPlacePool', snapshot, ['pool', 'pools', 'nodes', 'pods', 'budgets', 'review']);
   const found = rolloutOfInPlacePool(snapshot, now);
   const { rollout, unknown } = found;
-  const leftAlone = found.leftAlone.map((node): Line => {
-    return { name: nameOf(node), node, phase: 'Idle', isUpdated: false, reason: () => unknown(nameOf(node))! };
-  });
+  const { pool } = snapshot;
+  const generation = pool.metadata?.generation ?? 0;
   const summary = summaryOf(rollout, found.left, {
     doubtAbout(each) {
       const { name, phase, target } = each;
       if (phase === 'Draining' && target === undefined) return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
       return holdsSlot(phase) ? undefined : unknown(name);
     },
-    leftAlone,
+    leftAlone: found.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
     whenEmpty,
+    alarm: found.invalid,
+    isPlanned: found.isPlanned,
+    isEdited: pool.status?.observedGeneration !== generation,
   });
-  const isComplete = summary.isComplete && found.invalid === undefined;
-  const blocker = found.invalid ?? summary.blocker;
-  const { record, selection, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary);
-  const phases = summary.lines.map(({ name, phase }): Phase => (rollout.starts().verdicts.get(name)?.isFailed ? 'Failed' : phase));
+  const { selection } = summary;
+  const poolStatus =
+    found.invalid === undefined ? summary.status() : { ...summary.status(), blocker: found.invalid, needsPerson: found.invalid };
+  const { state, blocker, counts } = poolStatus;
+  const isComplete = state === 'done';
+  const completed = isComplete || wasComplete(pool) ? generation : found.record?.completed;
+  const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, completed);
   const usable = rollout.driver.unreadable === undefined ? [...callOffs(found), ...withoutEarlyClaims(found, selection, decisions)] : [];
   return {
     ...plan,
     isComplete,
     blocker,
-    phases,
+    poolStatus,
+    phases: poolStatus.nodes.map(({ phase }) => phase),
     decisions: compatible(rollout, usable),
     requeueAfter: requeueAfter ?? idleMilliseconds,
     status: {
-      observedGeneration: snapshot.pool.metadata?.generation ?? 0,
-      nodes: summary.lines.length,
-      updatedNodes: countOf(summary.lines, ({ isUpdated }) => isUpdated),
-      updatingNodes: countOf(summary.lines, ({ name }) => own(selection.selected, name) !== undefined) - countOf(summary.lines, isFailed),
-      failedNodes: countOf(phases, (phase) => phase === 'Failed'),
-      ...pendingVersion(snapshot.pool, found, selection, isComplete),
-      conditions: conditionsOf(snapshot.pool, { isComplete, blocker, stuck: stuckOn(found, summary, phases, blocker) }, now),
+      observedGeneration: generation,
+      nodes: counts.nodes,
+      updatedNodes: counts.updated,
+      updatingNodes: counts.updating,
+      failedNodes: counts.failed,
+      ...pendingVersion(pool, found, selection, isComplete),
+      conditions: conditionsOf(pool, poolStatus, completed === generation, now),
       ...(record !== undefined && { record }),
     },
     checks: found.record?.progress?.checks,
@@ -82,8 +82,9 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       return budgetWith(rollout.starts().verdicts, rollout);
     },
     get versions() {
-      const updated = summary.lines.flatMap(({ node, isUpdated }) => (isUpdated ? node : []));
-      const outdated = summary.lines.filter(({ member }) => member?.isUpdated === false);
+      const done = new Set(poolStatus.nodes.flatMap((each) => (each.state === 'done' ? each.name : [])));
+      const updated = rollout.nodes.flatMap(({ name, node }) => (done.has(name) ? node : []));
+      const outdated = rollout.nodes.filter(({ isUpdated }) => !isUpdated);
       return outdated.length === 0 ? undefined : poolVersions(outdated, updated, snapshot.pool.spec.kubernetesVersion).versions;
     },
     get nodes() {
@@ -94,8 +95,6 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
     },
   };
 }
-
-const isFailed = ({ phase }: Line): boolean => phase === 'Failed';
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
 const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollout): readonly Decision[] =>
@@ -108,7 +107,8 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollou
     if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
-    const refusal = overlap ?? refusalOf(name) ?? (isOutdated ? (isLasting(doubt) ? doubt : pauseOf(each)) : undefined);
+    const refusal =
+      overlap ?? refusalOf(name) ?? (isOutdated ? (doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each)) : undefined);
     return refusal && giveBack(rollout, node, refusal.cause);
   });
 
@@ -126,35 +126,4 @@ function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: Pool
   const current = hasBegun && !isComplete ? spec.kubernetesVersion : undefined;
   const version = invalid === undefined ? current : status?.pendingKubernetesVersion;
   return version === undefined ? {} : ({ pendingKubernetesVersion: version } satisfies InPlacePoolStatus);
-}
-
-const camelCase = (code: string): string => code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
-const longestMessage = 2000;
-
-interface Standing extends Pick<Summary, 'isComplete' | 'blocker'> {
-  readonly stuck: Blocker | undefined;
-}
-
-function conditionsOf(pool: InPlacePool, { isComplete, blocker, stuck }: Standing, now: string): readonly InPlacePoolCondition[] {
-  const condition = (type: string, holds: boolean, why: Blocker | undefined, [reason, message]: readonly [string, string]) => {
-    const [status, before] = [holds ? 'True' : 'False', findCondition(pool, type)] as const;
-    return {
-      type,
-      status,
-      observedGeneration: pool.metadata?.generation ?? 0,
-      lastTransitionTime: before?.status === status ? before.lastTransitionTime : timestamp(Math.floor(Date.parse(now) / 1000) * 1000),
-      reason: why === undefined ? reason : camelCase(why.code),
-      message: why === undefined ? message : sentenceOf(why).slice(0, longestMessage),
-    };
-  };
-  const isRolling = stuck === undefined && (blocker === undefined || blocker.code === 'START' || blocker.code === 'SLOT');
-  return [
-    isComplete
-      ? condition('Complete', true, undefined, ['UpToDate', 'every node is up to date'])
-      : condition('Complete', false, isRolling ? undefined : (stuck ?? withNode(blocker!, blocker!.action?.node)), [
-          'Updating',
-          'nodes are being updated',
-        ]),
-    condition('Blocked', stuck !== undefined, stuck, ['NotBlocked', 'nothing needs a person']),
-  ];
 }

@@ -7,12 +7,14 @@ import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
-import { noProgress, type RolloutProgress } from '../../rollout/progress.js';
+import { noProgress, type RolloutProgress } from '../../rollout/record/progress.js';
+import { type Stall, withClock } from '../../rollout/record/stall.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { closingsOf, opening, planOpenings } from '../../rollout/steps/closing.js';
+import type { UpdateContext } from '../../rollout/steps/driver.js';
 import { giveBack, planReleases, reachedTarget } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
-import { type Selection, selectNodes } from '../../rollout/steps/select.js';
+import type { Selection } from '../../rollout/steps/select.js';
 import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
 import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
@@ -37,36 +39,50 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
   const found = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
-  const { report, ...summary } = summaryOf(found.rollout, found.left);
-  const { selection: _, ...plan } = planOf(found, snapshot, summary);
-  return { ...report(), isComplete: summary.isComplete, blocker: summary.blocker, ...plan };
+  const summary = summaryOf(found.rollout, found.left);
+  const poolStatus = summary.status();
+  return {
+    ...summary.report(),
+    isComplete: summary.isComplete,
+    blocker: poolStatus.blocker,
+    poolStatus,
+    ...planOf(found, snapshot, summary),
+  };
 }
 
-/** The record and the writes of a plan. */
+/**
+ * The record and the writes of a plan.
+ *
+ * @param completed for the record of an InPlacePool
+ */
 export function planOf(
   { rollout, record, left }: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
-  summary: Pick<Summary, 'isComplete' | 'lines'>,
+  summary: Summary,
+  completed?: number,
 ) {
   const { now } = rollout;
   const { unreadable } = rollout.driver;
-  const selection = selectNodes(rollout, unreadable === undefined);
+  const { selection } = summary;
   const calls = unreadable === undefined ? rollout.starts().calls : [];
-  const isOver = (summary.isComplete || summary.lines.length === 0) && rollout.slots.size === 0;
+  const isOver = (summary.isComplete || summary.isEmpty) && rollout.slots.size === 0;
   // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
   const progress = withClosedLeavers(rollout, selection.progress);
-  const next = formatNodesRecord({
-    templateHash: snapshot.target,
-    selected: { ...Object.fromEntries(closed), ...selection.selected },
-    ...(progress && { progress }),
-    startedAt: isOver ? undefined : (record?.startedAt ?? now),
-    // A node that has left or is set aside may be a candidate although the rollout is over.
-    id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
-  });
+  const format = (stall: Stall | undefined): string =>
+    formatNodesRecord({
+      templateHash: snapshot.target,
+      selected: { ...Object.fromEntries(closed), ...selection.selected },
+      ...(progress && { progress }),
+      startedAt: isOver ? undefined : (record?.startedAt ?? now),
+      // A node that has left or is set aside may be a candidate although the rollout is over.
+      id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
+      completed,
+      stall,
+    });
+  const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
   const decisions = unreadable === undefined ? decisionsOf(rollout, selection, left) : [];
   return {
-    selection,
     record: unreadable === undefined ? next : snapshot.record!,
     decisions,
     reliesOn: [...new Set([...selection.reliesOn, ...decisions.flatMap(({ reliesOn = [] }) => reliesOn)])],
@@ -88,7 +104,7 @@ function withClosedLeavers(rollout: RolloutContext, progress: RolloutProgress | 
   return kept.length === 0 ? progress : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
 }
 
-function decisionsOf(rollout: RolloutContext, { closing, grants, progress }: Selection, left: Leavers): readonly Decision[] {
+function decisionsOf(rollout: UpdateContext, { closing, grants, progress }: Selection, left: Leavers): readonly Decision[] {
   return compatible(rollout, [
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
@@ -111,7 +127,7 @@ function decisionsOf(rollout: RolloutContext, { closing, grants, progress }: Sel
 }
 
 /** The note outlives the claim, and is how the next plans know that the node is updated. */
-function noteTarget(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function noteTarget(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const target = each.isGoing ? undefined : reachedTarget(rollout, each);
   if (target === undefined || rollout.driver.hasStored(each, target)) return undefined;
   return decide('move', `Node/${each.name}`, `the node has reached ${target}`, [

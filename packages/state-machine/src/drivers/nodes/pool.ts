@@ -8,13 +8,15 @@ import { holdsSlot } from '../../node/phase.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, nameOf, own } from '../../objects/helpers.js';
 import { inOrder, readableNode } from '../../objects/read.js';
+import { reasons, recordUnreadable } from '../../objects/reasons.js';
 import { checkPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { reasons } from '../../rollout/reasons.js';
-import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/set-aside.js';
-import type { RolloutNode } from '../../rollout/types.js';
+import { withPodHold } from '../../policy/rules.js';
+import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/record/set-aside.js';
+import { quoted } from '../../rollout/status/evidence.js';
+import type { NodeFacts } from '../../rollout/types.js';
 import { parseTarget, poolId, revisionOf } from './assignment.js';
-import { damagedRecord, parseNodesRecord, rolloutOfNodes } from './driver.js';
+import { parseNodesRecord, rolloutOfNodes } from './driver.js';
 import { answerOf, hasRun, overlapOn, targetOf } from './reports.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
@@ -24,7 +26,7 @@ const setAsideOf = (pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes =>
   setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress);
 
 /** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
-const defaults: PoolPolicy = { vocabulary: 'gep' };
+const defaults: PoolPolicy = withPodHold({ vocabulary: 'gep' });
 
 /** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
 function readPool({ pool, review }: InPlacePoolSnapshot) {
@@ -37,22 +39,24 @@ function readPool({ pool, review }: InPlacePoolSnapshot) {
   return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
 }
 
-/** The first pool of `after` that is not complete. Its status may not show yet that one of its nodes needs an update. */
-function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[]): Blocker | undefined {
+/**
+ * The first pool of `after` that is not complete. Its status may not show yet that one of its nodes needs an update. The wait is planned
+ * for as long as that pool can end it by itself.
+ */
+function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[]): { blocker: Blocker; isPlanned?: true } | undefined {
   for (const name of pool.spec.after ?? []) {
+    const wait = (but: string, help?: string) => ({ blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }) });
     const other = pools.find((each) => nameOf(each) === name);
-    if (other === undefined)
-      return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, but does not exist`, { help: 'create it, or remove it from after' });
-    const [complete, setAside] = [findCondition(other, 'Complete'), setAsideOf(other, nodes)];
+    if (other === undefined) return wait('but does not exist', 'create it, or remove it from after');
+    const [complete, stuck, setAside] = [findCondition(other, 'Complete'), findCondition(other, 'Blocked'), setAsideOf(other, nodes)];
     const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
     const isDue = (node: Node) => hostReportOf(node)?.state !== 'up-to-date';
     if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
-      return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, and is not complete`);
+      return stuck?.status === 'True'
+        ? wait(`and needs a person (${quoted(stuck.message ?? '')})`)
+        : { ...wait('and is not complete'), isPlanned: true };
     const down = members.find((node) => !isReady(node));
-    if (down !== undefined)
-      return blocked('OTHER_POOL_FIRST', `pool ${name} goes first, and its node ${nameOf(down)} is not ready`, {
-        help: 'repair that node, or set it aside',
-      });
+    if (down !== undefined) return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
   }
   return undefined;
 }
@@ -94,19 +98,19 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
   const silenced = members.find((node) => unknown(nameOf(node)) && hasRun(node, target) && !setAside.has(nameOf(node)));
-  const awaited = awaitedPool(snapshot, all);
+  const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
   const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;
   const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
   const isAuto = pool.spec.orchestrationType !== 'Manual';
   const isPaused = pool.spec.paused === true;
   // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
   // control plane node.
-  function pauseOf({ node, phase, marks: found }: RolloutNode): Blocker | undefined {
+  function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
     const isRepair = isControlPlaneNode(node) && (phase !== 'Draining' || hasOpenAttempt(found));
     return isPaused ? reasons.paused : isRepair ? undefined : awaited;
   }
 
-  function asReported(each: RolloutNode): RolloutNode {
+  function asReported(each: NodeFacts): NodeFacts {
     const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
@@ -116,7 +120,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
     return {
       ...each,
-      isAuto,
+      selection: isAuto ? 'ours' : 'by-person',
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? target : undefined,
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
@@ -134,8 +138,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     {
       pool: { id: poolId(name), isAuto, isPaused },
       driver: {
-        unreadable: isDamaged ? damagedRecord : policy === undefined ? invalid : undefined,
-        checksum: revision,
+        unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
+        staging: { checksum: revision },
         // The report says what the node has reached.
         hasStored: () => true,
       },
@@ -145,7 +149,18 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       awayElsewhere: rivals.flatMap((each) => possiblyAway(each, all)),
     },
   );
-  return { ...found, stored, revision, policy, invalid, leftAlone: [...leftAlone], unknown, refusalOf, pauseOf };
+  return {
+    ...found,
+    stored,
+    revision,
+    policy,
+    invalid,
+    leftAlone: [...leftAlone],
+    unknown,
+    refusalOf,
+    pauseOf,
+    isPlanned: isPlanned && halt === awaited,
+  };
 }
 
 export type PoolRollout = ReturnType<typeof rolloutOfInPlacePool>;

@@ -5,8 +5,8 @@ import { readMarks } from '../../node/marks.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
-import { quoted } from '../../rollout/evidence.js';
-import { noProgress } from '../../rollout/progress.js';
+import { quoted } from '../../rollout/status/evidence.js';
+import { noProgress } from '../../rollout/record/progress.js';
 import { assignmentOf, formatTarget, parseTarget } from './assignment.js';
 import type { NodesRecord } from './driver.js';
 

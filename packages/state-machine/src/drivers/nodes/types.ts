@@ -3,11 +3,12 @@ import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Phase } from '../../node/phase.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
-import type { Call, CallAnswer, CheckResult } from '../../rollout/calls/types.js';
-import type { NodeReport, PoolWarning } from '../../rollout/report.js';
-import type { SetAside } from '../../rollout/set-aside.js';
+import type { Call, CallAnswer, CheckResult } from '../../rollout/gates/calls/types.js';
+import type { SetAside } from '../../rollout/record/set-aside.js';
+import type { NodeReport, PoolWarning } from '../../rollout/status/report.js';
+import type { PoolStatus } from '../../rollout/status/status.js';
+import type { PoolVersions } from '../../rollout/status/versions.js';
 import type { Budget, Gate } from '../../rollout/types.js';
-import type { PoolVersions } from '../../rollout/versions.js';
 
 /** A pool of nodes without Machines. The objects may come from any client or cache. */
 export interface NodesSnapshot {
@@ -35,6 +36,11 @@ export interface NodesSnapshot {
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
   readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
+  /**
+   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others. Leave a
+   * node out now and then to try it again. Default: none.
+   */
+  readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
 /** What `planNodes` cannot read from the objects. */
@@ -61,6 +67,8 @@ export interface NodesPlan {
   readonly isComplete: boolean;
   /** Why no further node starts, or why the rollout is not complete although none is left to start. */
   readonly blocker: Blocker | undefined;
+  /** Where the pool stands, and whether it needs a person. */
+  readonly poolStatus: PoolStatus;
   /** What each node waits for, sorted by name. Includes nodes that were lost. */
   readonly nodes: readonly NodeReport[];
   /** Settings and states that need attention. */
@@ -74,7 +82,10 @@ export interface NodesPlan {
 }
 
 /** An InPlacePool and the cluster around it. The objects may come from any client or cache. */
-export interface InPlacePoolSnapshot extends Pick<NodesSnapshot, 'pods' | 'budgets' | 'evictions' | 'volumes' | 'replicas' | 'answers'> {
+export interface InPlacePoolSnapshot extends Pick<
+  NodesSnapshot,
+  'pods' | 'budgets' | 'evictions' | 'volumes' | 'replicas' | 'answers' | 'unwritable'
+> {
   /** The pool to plan. It must match the schema. */
   readonly pool: InPlacePool;
   /** Every InPlacePool of the cluster, from the same list or cache. */
@@ -97,7 +108,7 @@ export interface InPlacePoolPlan extends Omit<NodesPlan, 'record'> {
    * that fails, drop the plan.
    */
   readonly status: InPlacePoolStatus;
-  /** The phase of each node, for metrics. It costs less than `nodes`, which is computed when it is read. */
+  /** @deprecated Use `poolStatus.nodes`. */
   readonly phases: readonly Phase[];
   /** How many nodes may be away, and how many are. */
   readonly budget: Budget;

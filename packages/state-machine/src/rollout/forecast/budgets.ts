@@ -4,7 +4,7 @@ import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import { standingBlocker } from '../../drain/override.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
-import { helpFor } from '../budget-gate.js';
+import { helpFor } from '../gates/budgets.js';
 import type { ForecastInput } from './input.js';
 
 /** How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node is away. */
@@ -18,7 +18,7 @@ export interface BudgetModel {
 }
 
 /** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
-export function modelBudgets({ nodes, pods = [], budgets = [], volumes, policy }: ForecastInput): BudgetModel {
+export function modelBudgets({ nodes, pods = [], budgets = [], volumes, rules: { policy } }: ForecastInput): BudgetModel {
   const evictions = indexEvictions({ nodes: nodes.map(({ node }) => node), podsOn: indexPods(pods), budgets, volumes });
   const byName = new Map(nodes.map((each) => [nameOf(each.node), each]));
   return {

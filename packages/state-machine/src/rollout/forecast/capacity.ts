@@ -1,7 +1,7 @@
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
-import { limitUsedUp, outageOf, useOfLimit } from '../limit.js';
-import { isLeftOut, type SetAsideNodes } from '../set-aside.js';
+import { limitUsedUp, outageOf, useOfLimit } from '../gates/limit.js';
+import { isLeftOut, type SetAsideNodes } from '../record/set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
 import type { ForecastGroup, ForecastInput, ForecastNode } from './input.js';
 
@@ -60,7 +60,7 @@ export class Capacity {
     const tally = this.tallies.get(each.group)!;
     const put = (set: Set<SimulatedNode>) => (change > 0 ? set.add(each) : set.delete(each));
     const hasSlot = each.state === 'updating' || each.state === 'failed';
-    const isDown = each.isDown === true || (each.state === 'waiting' && each.isAway === true);
+    const isDown = each.isDown === true || (each.state === 'waiting' && !each.isWorking);
     if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown)) tally.available += change;
     else put(hasSlot ? tally.selected : tally.down);
     if (each.hasTarget) tally.updated += change;

@@ -3,17 +3,17 @@ import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { isCordonOfMachineController } from '../../node/decode.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
-import type { Blocker } from '../../objects/blocker.js';
+import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
-import { rulesOf } from '../../policy/rules.js';
-import { obstacleOf } from '../create.js';
-import { poolBlocker } from '../gates.js';
-import { minReadyWait, resolveLimit } from '../limit.js';
-import { failureReason, reasons } from '../reasons.js';
-import type { NodeProgress, StartInput } from '../start-types.js';
-import { progressOfNodes } from '../steps/starts.js';
+import { startInput } from '../gates/candidates.js';
+import { obstacleOf, poolBlocker } from '../gates/gates.js';
+import { minReadyWait } from '../gates/limit.js';
+import { isByPerson } from '../observe/nodes.js';
+import { failureReason } from '../status/reasons.js';
+import type { UpdateContext } from '../steps/driver.js';
 import { isOutdatedClaim } from '../steps/update.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutContext, RolloutNode, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
 
 /** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */
@@ -28,16 +28,15 @@ export interface ForecastGroup {
 }
 
 /** A node at the start of a forecast. */
-export interface ForecastNode extends NodeProgress {
+export interface ForecastNode extends RolloutNode {
   /** Default: one group for the whole pool. */
   readonly group?: ForecastGroup | undefined;
   /** Why it never starts, or never finishes if it is updating. Leave holds and disruption budgets to the forecast. */
   readonly obstacle?: Blocker | undefined;
   /** It is out of service, and an update does not change that. */
   readonly isDown?: boolean | undefined;
-  /** A person selects it, so the policy does not apply. */
-  readonly isManual?: boolean | undefined;
-  readonly settings?: RolloutNode['settings'];
+  /** It waits, and does not start now. */
+  readonly isBlocked?: boolean | undefined;
   /** It already runs the configuration of the target, so its update needs a slot but no time. */
   readonly isApplied?: boolean | undefined;
   /**
@@ -55,7 +54,7 @@ export interface ForecastNode extends NodeProgress {
 }
 
 /** What a driver tells the forecast about its pool. */
-export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 'admit' | 'now'> {
+export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 'admit' | 'isBlocked' | 'now'> {
   readonly nodes: readonly ForecastNode[];
   readonly maxUnavailable: number;
   /** Needed only if the nodes have groups. */
@@ -69,58 +68,48 @@ export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 
   readonly durations?: readonly number[] | undefined;
 }
 
-/** The pool gates that only a person opens. The forecast works out the others as it goes. */
-const lastingStops: readonly string[] = ['UNREADABLE', 'RECORD_UNREADABLE', 'PAUSED', 'FAILURE_BUDGET_SPENT'];
+/** The pool gate that only a person opens. The forecast works out the others as it goes. */
+export function lastingStop(rollout: RolloutContext): Blocker | undefined {
+  const found = poolBlocker({ ...rollout, nodes: rollout.nodes.filter((each) => !isRetried(each)) }, []);
+  return [found, poolBlocker(rollout, undefined)].find((each) => each !== undefined && each.code !== 'MANUAL' && needsPerson(each));
+}
 
 /**
  * The input for a driver that claims and drains nodes. `simulate('caller', forecastInput(rollout), assumptions)` is its whole forecast,
  * unless it has groups.
  */
 export function forecastInput<N extends RolloutNode>(
-  rollout: RolloutContext<N>,
+  rollout: UpdateContext<N>,
   factsOf: (each: N) => Partial<ForecastNode> = () => ({}),
 ): ForecastInput {
-  const { driver, nodes, cluster, size, setAside, policy } = rollout;
-  const { progress, isNewRollout, changing } = driver.followTargets(rulesOf(policy));
-  const blocker = poolBlocker({ ...rollout, nodes: nodes.filter((each) => !isRetried(each)) }, []);
-  const byNode = new Map(nodes.map((each) => [each.node, each]));
+  const { driver, nodes, cluster } = rollout;
+  const { isNewRollout, changing } = rollout.targets();
   // A budget that was used up before the rollout began is not expected to recover.
   const hasBegun = nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
   return {
-    nodes: progressOfNodes(rollout, nodes).map((found) => {
-      const each = byNode.get(found.node)!;
-      return { ...found, ...forecastFacts(rollout, each, found), ...factsOf(each) };
-    }),
+    ...startInput(rollout),
+    nodes: nodes.flatMap((each) => (each.state === 'leaving' ? [] : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) })),
     maxUnavailable: driver.limit.maxUnavailable,
-    stop: lastingStops.includes(blocker?.code ?? '') ? blocker : changing?.blocker,
-    policy: { ...policy, ...(policy.failureBudget !== undefined && { failureBudget: resolveLimit(policy.failureBudget, size) }) },
-    progress,
+    stop: lastingStop(rollout) ?? changing?.blocker,
     isNewRollout: isNewRollout ?? changing?.blocker.until !== undefined,
-    isTargetKnown: true,
-    removalOf: driver.removalOf,
-    setAside,
-    controlPlane: rollout.controlPlane(),
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
     budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
     volumes: cluster.volumes,
-    shootInfo: cluster.shootInfo,
     durations: measuredDurations(rollout),
   };
 }
 
 const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
 
-function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: NodeProgress): Partial<ForecastNode> {
+function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
   const { policy } = rollout;
-  const { node, marks: found, phase, settings } = each;
+  const { node, marks: found, phase, settings, state } = each;
   const isCordoned =
     node.spec?.unschedulable === true &&
     found.cordonOwner !== policy.owner &&
     (!holdsSlot(phase) || found.claim !== undefined) &&
     !isCordonOfMachineController(found);
   const facts = {
-    isManual: !each.isAuto,
-    settings,
     isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(each) === 'wanted',
     isDown: state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
     minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
@@ -132,9 +121,9 @@ function forecastFacts(rollout: RolloutContext, each: RolloutNode, { state }: No
 }
 
 /** A failed node is tried again for a new target. */
-const isRetried = (each: RolloutNode): boolean => each.phase === 'Failed' && each.isAuto && !each.isPaused && isOutdatedClaim(each);
+const isRetried = (each: RolloutNode): boolean => each.phase === 'Failed' && !isByPerson(each) && !each.isPaused && isOutdatedClaim(each);
 
-function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<ForecastNode> {
+function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
   const { marks: found, phase, isUpdated } = each;
   const since = found.claim?.since ?? found.reasonSince;
   if (!holdsSlot(phase))
@@ -144,17 +133,17 @@ function updateFacts(rollout: RolloutContext, each: RolloutNode): Partial<Foreca
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
-  const obstacle = each.isAuto ? lastingObstacle(rollout, each) : reasons.manual;
+  const obstacle = isByPerson(each) ? reasons.manual : lastingObstacle(rollout, each);
   return { since, stage: success && 'over', again: isOutdatedClaim(each) ? { obstacle } : undefined };
 }
 
 /** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
-function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const found = each.isAuto ? rollout.obstacleOf(each) : obstacleOf(rollout, each);
+export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const found = rollout.obstacleOf(each);
   const obstacle =
-    found?.code === 'HELD' && found.until !== undefined && each.isAuto ? obstacleOf({ ...rollout, now: found.until }, each) : found;
+    found?.code === 'HELD' && found.until !== undefined && !isByPerson(each) ? obstacleOf({ ...rollout, now: found.until }, each) : found;
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;
-  if (obstacle !== undefined || each.isAuto) return obstacle;
+  if (obstacle !== undefined || !isByPerson(each)) return obstacle;
   if (rollout.isPaused) return reasons.paused;
   // A person may select a node that is not ready, but it does not come back.
   return !each.marks.selected ? reasons.manual : each.isReady ? undefined : reasons.notReady;

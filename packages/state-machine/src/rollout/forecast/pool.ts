@@ -2,12 +2,13 @@ import type { Node } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
-import { closingTimes } from '../closing.js';
-import { controlPlaneGate, oneControlPlaneNode } from '../control-plane.js';
-import { requestGate } from '../gates.js';
-import { setAsideBlocker } from '../set-aside.js';
-import type { StartContext, Starts } from '../start-types.js';
-import { decideStarts } from '../starts.js';
+import { closingTimes } from '../gates/closing.js';
+import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js';
+import { requestGate } from '../gates/gates.js';
+import { decideStarts } from '../gates/starts.js';
+import { isByPerson, nodeInState } from '../observe/nodes.js';
+import { setAsideBlocker } from '../record/set-aside.js';
+import type { StartContext, Starts } from '../types.js';
 import { healthyNode } from './assumptions.js';
 import { type BudgetModel, modelBudgets } from './budgets.js';
 import { Capacity, type SimulatedNode } from './capacity.js';
@@ -56,7 +57,7 @@ export class SimulatedPool {
     }
     for (const each of this.nodes.values()) this.capacity.count(each, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
-    for (const each of waiting) if (each.isManual === true && each.isBlocked !== true) this.chosen.add(each);
+    for (const each of waiting) if (isByPerson(each) && each.isBlocked !== true) this.chosen.add(each);
     const behind = new Set(context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name));
     this.leftBehind = [...behind];
     this.queues = new Queues(
@@ -113,7 +114,12 @@ export class SimulatedPool {
   /** Why each node is left at the end. `judged` replaces a policy blocker that knows a node only as failed, and would advise a retry. */
   whyLeft(judged: Blocker | undefined): (name: string) => Blocker | undefined {
     const nodes = [...[...this.nodes.values()].filter(isAutomatic), ...this.lost];
-    const { blocker, skipped } = decideStarts({ ...this.context, nodes, freeSlots: 0 });
+    const { blocker, skipped } = decideStarts({
+      ...this.context,
+      nodes,
+      isBlocked: (node) => this.nodes.get(nameOf(node))?.isBlocked === true,
+      freeSlots: 0,
+    });
     const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const ofPool = this.stop ?? this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
     const limits = new Map(this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]));
@@ -149,15 +155,13 @@ export class SimulatedPool {
 
   private finish(name: string, end: number): void {
     const each = this.nodes.get(name)!;
-    const { group, isDown, isManual, isApplied, settings = {}, again, minReadySeconds = 0 } = each;
+    const { group, isDown, selection, isApplied, settings, again, minReadySeconds = 0 } = each;
     const node = isDown ? each.node : healthyNode(each.node);
     const back = {
-      node,
-      state: 'done',
+      ...nodeInState(node, 'done', selection),
       hasTarget: again === undefined,
       group,
       isDown,
-      isManual,
       isApplied,
       settings,
       minReadySeconds,
@@ -193,7 +197,7 @@ export class SimulatedPool {
       for (const node of ordered) {
         const each = seen.get(node)!;
         const { group } = each;
-        const room = each.isAway === true && behind.includes(each) ? rooms.get(group)!.remaining : left.get(group)!;
+        const room = !each.isWorking && behind.includes(each) ? rooms.get(group)!.remaining : left.get(group)!;
         if (room <= 0 || reserved.shortage(nameOf(node)) !== undefined) continue;
         left.set(group, left.get(group)! - 1);
         reserved.reserve(nameOf(node));
@@ -201,12 +205,14 @@ export class SimulatedPool {
       }
     }
     const isSurplus = (node: Node): boolean => surplus.some((each) => each.node === node && each.obstacle === undefined);
-    return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, admit, isSurplus });
+    const isBlocked = (node: Node): boolean => seen.get(node)?.isBlocked === true;
+    return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, isBlocked, admit, isSurplus });
   }
 
   /** People set the limit for the nodes that they select, unless the policy does. */
   private startChosen(): readonly string[] {
-    if (this.chosen.size === 0 || this.stop?.code === 'PAUSED' || this.stop?.code === 'UNREADABLE') return [];
+    if (this.chosen.size === 0 || (this.stop !== undefined && !['FAILURE_BUDGET_SPENT', 'POOL_CHANGING'].includes(this.stop.code)))
+      return [];
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - this.capacity.selected - this.notBack.size;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     const safe = [...this.chosen].map(({ node }) => node).filter((node) => quorum(node) === undefined);
@@ -227,4 +233,4 @@ export class SimulatedPool {
   }
 }
 
-const isAutomatic = ({ isManual }: SimulatedNode): boolean => isManual !== true;
+const isAutomatic = (each: SimulatedNode): boolean => !isByPerson(each);

@@ -4,8 +4,8 @@ import { type Interval, minute, timestamp } from '../../objects/time.js';
 import { joinSpans, type Span } from '../../policy/calendar.js';
 import type { Rules } from '../../policy/rules.js';
 import { openIntervals } from '../../policy/windows.js';
-import { failureReason } from '../reasons.js';
-import type { NodeProgress, StartInput, Starts } from '../start-types.js';
+import { failureReason } from '../status/reasons.js';
+import type { RolloutNode, StartInput, Starts } from '../types.js';
 import { type Assumed, endOf } from './assumptions.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 
@@ -74,7 +74,7 @@ export class ForecastRecorder {
     };
   }
 
-  private nodeForecast({ node, state }: NodeProgress, { whyLeft, failures }: Outcome): NodeForecast {
+  private nodeForecast({ node, state }: Pick<RolloutNode, 'node' | 'state'>, { whyLeft, failures }: Outcome): NodeForecast {
     const name = nameOf(node);
     const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
     const stays = (outcome: 'failed' | 'left', blocker: Blocker): NodeForecast => ({

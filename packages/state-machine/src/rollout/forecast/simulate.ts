@@ -1,13 +1,15 @@
 import type { Input } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
-import { observe } from '../health/observe.js';
-import { verdictBlocker } from '../health/tracks.js';
-import { resolveLimit } from '../limit.js';
-import { isLeftOut, setAsideBlocker } from '../set-aside.js';
-import type { NodeProgress, StartContext } from '../start-types.js';
-import { decideStarts, startContext } from '../starts.js';
-import { windowWarnings } from '../window-gate.js';
+import { rulesOf } from '../../policy/rules.js';
+import { resolveLimit } from '../gates/limit.js';
+import { decideStarts, startContext } from '../gates/starts.js';
+import { windowWarnings } from '../gates/window.js';
+import { automatic } from '../observe/nodes.js';
+import { observe } from '../observe/observe.js';
+import { verdictBlocker } from '../observe/tracks.js';
+import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
+import type { RolloutNode, StartContext } from '../types.js';
 import { assume, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import type { SimulatedNode } from './capacity.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
@@ -68,23 +70,21 @@ export function simulate(
 
 /** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that has registered again `restarts` in its slot. */
 function startingPoint(input: ForecastInput, now: string) {
-  const automatic = input.nodes
-    .filter(({ isManual }) => isManual !== true)
-    .map((each) => ({ ...each, isBlocked: each.obstacle !== undefined }));
-  const actual = startContext({ ...input, nodes: automatic, freeSlots: 0, now });
+  const hindered = new Set(input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node));
+  const actual = startContext({ ...input, isBlocked: (node) => hindered.has(node), freeSlots: 0, now });
   const seen = observe(actual);
-  const passing = { ...input.policy, checks: [], hooks: [] };
+  const passing = { ...input.rules.policy, checks: [], hooks: [] };
   const restarts =
     seen.verdicts.size === 0 || input.stop !== undefined
       ? []
-      : decideStarts(startContext({ ...actual, policy: passing, freeSlots: seen.verdicts.size })).start.filter((name) =>
+      : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.verdicts.size })).start.filter((name) =>
           seen.verdicts.has(name),
         );
   const lasting = [...seen.verdicts].filter(
     ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.includes(name),
   );
   const verdicts = new Map(lasting.map(([name, verdict]) => [name, verdictBlocker(name, verdict)]));
-  const nodes = seen.context.nodes.map((each): NodeProgress =>
+  const nodes = seen.context.nodes.map((each): RolloutNode =>
     seen.verdicts.has(nameOf(each.node)) ? { ...each, state: verdicts.has(nameOf(each.node)) ? 'failed' : 'updating' } : each,
   );
   const { tracked, canaries } = seen.progress;
@@ -95,8 +95,8 @@ function startingPoint(input: ForecastInput, now: string) {
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
   const progress = { ...seen.progress, ...soak, workloads: [], hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
-  const failureBudget = resolveLimit(input.policy.failureBudget ?? '100%', nodes.length);
-  const policy = { ...passing, failureBudget, compareWithBaseline: false };
+  const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
+  const rules = rulesOf({ ...passing, failureBudget, compareWithBaseline: false });
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
   const recovers = (name: string): boolean =>
@@ -107,7 +107,7 @@ function startingPoint(input: ForecastInput, now: string) {
       [...input.controlPlane].map(([name, { trouble }]) => [name, trouble?.isLasting === true && !recovers(name) ? { trouble } : {}]),
     );
   return {
-    context: startContext({ nodes, pods, policy, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
+    context: startContext({ nodes, pods, rules, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
     verdicts,
     restarts,
     actual,
@@ -117,7 +117,7 @@ function startingPoint(input: ForecastInput, now: string) {
 /** With no node left to start, the rollout holds it against an updated node that it is down. Nothing shows that such a node recovers. */
 function stillDown(actual: StartContext, ended: readonly SimulatedNode[]): readonly (readonly [string, Blocker])[] {
   const down = ended.filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node)).map(({ node }) => nameOf(node));
-  if (down.length === 0 || ended.some(({ state, isManual }) => state === 'waiting' && isManual !== true)) return [];
+  if (down.length === 0 || automatic(ended).some(({ state }) => state === 'waiting')) return [];
   const { verdicts } = observe({ ...actual, nodes: actual.nodes.filter(({ state }) => state !== 'waiting') });
   return [...verdicts].flatMap(([name, verdict]) =>
     down.includes(name) ? [[name, verdictBlocker(name, { code: verdict.code, cause: verdict.cause, isFailed: true })] as const] : [],

@@ -1,6 +1,6 @@
 import type { Blocker } from '../../objects/blocker.js';
 import type { Interval } from '../../objects/time.js';
-import type { PoolWarning } from '../report.js';
+import type { PoolWarning } from '../status/report.js';
 
 /** What a simulation expects for one node. */
 export interface NodeForecast {

@@ -1,8 +1,8 @@
 import { isTakenUpElsewhere } from '../../node/decode.js';
 import { transitionFor } from '../../node/transitions.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { isDrainedElsewhere, markNode, transition } from '../nodes.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutNode } from '../types.js';
+import { isDrainedElsewhere, markNode, transition, type UpdateContext } from './driver.js';
 import { staysProtected } from './release.js';
 import { taintOfCandidate } from './soft-taints.js';
 
@@ -11,7 +11,7 @@ import { taintOfCandidate } from './soft-taints.js';
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
-export const planCandidates = (rollout: RolloutContext): readonly Decision[] =>
+export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, marks: found, phase, target } = each;
     if (target === undefined) return undefined;
@@ -27,7 +27,7 @@ export const planCandidates = (rollout: RolloutContext): readonly Decision[] =>
     return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
   });
 
-function markCandidate(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
   return decide('candidate', `Node/${each.name}`, why, markNode(rollout, each, [...then, ...taintOfCandidate(rollout, each)]));
 }

@@ -1,11 +1,12 @@
 import type { Node } from '@gardener-inplace/api';
 import { closingPatch, isClosedBy, openingPatch } from '../../node/closed.js';
 import { nodePatch } from '../../node/patch.js';
-import { nameOf } from '../../objects/helpers.js';
+import { nameOf, own } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision, type Write } from '../../objects/write.js';
-import { closedNames } from '../closing.js';
-import { hasSlot } from '../nodes.js';
+import { closedNames } from '../gates/closing.js';
+import { hasSlot } from '../observe/nodes.js';
 import type { RolloutContext, RolloutNode } from '../types.js';
+import type { UpdateContext } from './driver.js';
 import type { Selection } from './select.js';
 
 const writeOf = (node: Node, body: object | undefined): readonly Write[] =>
@@ -13,10 +14,12 @@ const writeOf = (node: Node, body: object | undefined): readonly Write[] =>
 
 /** Send these after the record that holds `progress`, so that no node is closed without its slot. */
 export function closingsOf(
-  { nodes, policy, now }: RolloutContext,
+  { nodes, cluster, policy, now }: UpdateContext,
   { progress, grants }: Pick<Selection, 'progress' | 'grants'>,
 ): readonly Decision[] {
-  const names = closedNames(progress, now).filter((name) => !grants.some(({ node }) => node.name === name));
+  const names = closedNames(progress, now).filter(
+    (name) => !grants.some(({ node }) => node.name === name) && own(cluster.unwritable, name) === undefined,
+  );
   return decideEach(names.length === 0 ? [] : nodes.filter(({ name }) => names.includes(name)), ({ name, node }) =>
     decide(
       'configure',
@@ -28,7 +31,7 @@ export function closingsOf(
 }
 
 /** Takes our taint off the nodes that are not to have it. One that starts keeps it up to its cordon, or a job would land in between. */
-export function planOpenings(rollout: RolloutContext): readonly Decision[] {
+export function planOpenings(rollout: UpdateContext): readonly Decision[] {
   const closed = rollout.nodes.filter(({ node }) => isClosedBy(node, rollout.policy.owner));
   if (closed.length === 0) return [];
   const { progress, start } = rollout.starts();

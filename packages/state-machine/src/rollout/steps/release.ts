@@ -1,15 +1,15 @@
 import type { Node } from '@gardener-inplace/api';
 import { readMarks } from '../../node/marks.js';
-import { isHealthyNode, taintOfUpdate } from '../../node/taints.js';
+import { taintOfUpdate } from '../../node/taints.js';
 import { type Effect, transitionFor } from '../../node/transitions.js';
 import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { markNode, mirror } from '../nodes.js';
-import { noProgress, tracksOf } from '../progress.js';
-import type { Pool, RolloutContext, RolloutNode } from '../types.js';
+import { isCompared, isFitForRelease } from '../observe/nodes.js';
+import type { RolloutContext, RolloutNode } from '../types.js';
+import { markNode, mirror, type UpdateContext } from './driver.js';
 
 /** Returns a node to service once the driver has stored its success: our marks, our cordon and our autoscaler annotation go. */
-export const planReleases = (rollout: RolloutContext): readonly Decision[] =>
+export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const target = each.isGoing ? undefined : reachedTarget(rollout, each);
     if (target === undefined || !rollout.driver.hasStored(each, target)) return undefined;
@@ -22,33 +22,27 @@ export const planReleases = (rollout: RolloutContext): readonly Decision[] =>
   });
 
 /** The target of a finished update, which may no longer be the wanted one. A node that is not healthy has not finished. */
-export function reachedTarget(rollout: RolloutContext, each: RolloutNode): string | undefined {
+export function reachedTarget(rollout: UpdateContext, each: RolloutNode): string | undefined {
   if (each.phase !== 'Succeeded' || each.marks.ready || !isSettled(rollout, each)) return undefined;
   const success = rollout.driver.judgeSuccess(each);
   return success.is === 'confirmed' ? success.target : undefined;
 }
 
 /** Whether a node is healthy and free of the taints that its update caused. */
-export const isSettled = (rollout: RolloutContext, each: RolloutNode): boolean =>
+export const isSettled = (rollout: UpdateContext, each: RolloutNode): boolean =>
   isFitForRelease(rollout, each) && awaitedTaint(rollout, each) === undefined;
 
-/** Whether the node is compared with a baseline after its uncordon. */
-const isCompared = ({ record }: Pool, { name }: RolloutNode): boolean =>
-  tracksOf(record?.progress ?? noProgress).find((track) => track.name === name)?.baseline?.node !== undefined;
-
-/** Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new. */
-export const isFitForRelease = (pool: Pool, each: RolloutNode): boolean =>
-  isHealthyNode(each.node, each.settings.problemConditions) || (each.isReady && isCompared(pool, each));
-
 /** A taint that keeps a node cordoned after its update. A node with a baseline is compared after the uncordon instead. */
-export const awaitedTaint = (rollout: RolloutContext, each: RolloutNode): string | undefined =>
+export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
   each.marks.claim === undefined || isCompared(rollout, each)
     ? undefined
     : taintOfUpdate(each.node, each.marks, each.settings.wantedTaints, rollout.now);
 
 /** Whether the autoscaler has to stay away although the update is over. A soaking canary is empty, so it would be removed first. */
-export const staysProtected = ({ driver, record, starts }: RolloutContext, each: RolloutNode): boolean =>
-  driver.isProtected?.(each) === true || ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(each.name));
+export const staysProtected = ({ driver, record, starts }: UpdateContext, each: RolloutNode): boolean =>
+  driver.isProtected?.(each) === true ||
+  driver.unreadable !== undefined ||
+  ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(each.name));
 
 /** Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent begins meanwhile. */
 export function giveBack(rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>, node: Node, why: string): Decision | undefined {

@@ -1,11 +1,12 @@
 import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere, readyMarkSince } from '../../node/decode.js';
 import type { Effect } from '../../node/transitions.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { hasSlot, markNode } from '../nodes.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import { hasSlot, isByPerson } from '../observe/nodes.js';
+import type { RolloutNode } from '../types.js';
+import { markNode, type UpdateContext } from './driver.js';
 
 /** Undoes what others did to a node that we drive: a stale ready mark, a lost cordon or label, or a cordon of ours without a slot. */
-export const planRepairs = (rollout: RolloutContext): readonly Decision[] =>
+export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const [why = '', effects = []] = repairOf(rollout, each) ?? [];
     return effects.length === 0 ? undefined : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
@@ -13,7 +14,7 @@ export const planRepairs = (rollout: RolloutContext): readonly Decision[] =>
 
 type Repair = readonly [why: string, effects: readonly Effect[]];
 
-function repairOf(rollout: RolloutContext, each: RolloutNode): Repair | undefined {
+function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined {
   const { marks: found, phase, isUpdated } = each;
   if (isClaimOver(found)) {
     return ['machine-controller-manager finished the update', ['remember update', 'drop claim', 'uncordon']];
@@ -27,7 +28,7 @@ function repairOf(rollout: RolloutContext, each: RolloutNode): Repair | undefine
   if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))) {
     return ['the ready mark has no timestamp', ['add ready']];
   }
-  if (each.isAuto && found.selected && mayUnselect(rollout, each)) {
+  if (!isByPerson(each) && found.selected && mayUnselect(rollout, each)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
   const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(rollout, each);
@@ -47,7 +48,7 @@ function repairOf(rollout: RolloutContext, each: RolloutNode): Repair | undefine
 }
 
 /** Whether the selected label can be taken off. A machine controller finishes what it has begun; without one, the label may stay. */
-function mayUnselect({ driver: { hasMachineController = false } }: RolloutContext, { phase, marks: found }: RolloutNode): boolean {
+function mayUnselect({ driver: { hasMachineController = false } }: UpdateContext, { phase, marks: found }: RolloutNode): boolean {
   if (phase === 'Selected') return hasMachineController;
   return phase === 'Draining' && found.claim !== undefined && !(hasMachineController && isTakenUpElsewhere(found));
 }

@@ -10,23 +10,20 @@ import { transitionFor } from '../../node/transitions.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { isMoment, minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
-import { rulesOf } from '../../policy/rules.js';
-import { fitting } from '../budget-gate.js';
-import { answerLifetime } from '../calls/checks.js';
-import { oneControlPlaneNode, winsTie } from '../control-plane.js';
-import { callerBlocker, requestGate } from '../gates.js';
-import { verdictBlocker } from '../health/tracks.js';
-import { minReadyWaits } from '../limit.js';
-import { isDrainedElsewhere, markNode } from '../nodes.js';
-import { hasOnlyJobs } from '../pod-marks.js';
-import { outsideWindow } from '../policy-gates.js';
-import type { RolloutProgress } from '../progress.js';
-import { type PoolRecord, type Slot, slotId } from '../record.js';
-import { stagingFailure } from '../staging.js';
-import type { Starts } from '../start-types.js';
-import type { Pool, RolloutContext, RolloutNode } from '../types.js';
-import { missesWindow } from '../window-gate.js';
-import { controlPlaneBlocker, drainTimeoutOf, mayBegin } from './starts.js';
+import { answerLifetime } from '../gates/calls/checks.js';
+import { controlPlaneBlocker } from '../gates/candidates.js';
+import { winsTie } from '../gates/control-plane.js';
+import { callerBlocker, requestGate } from '../gates/gates.js';
+import { hasOnlyJobs } from '../gates/pod-marks.js';
+import { outsideWindow } from '../gates/policy.js';
+import { stagingFailure } from '../gates/staging.js';
+import { missesWindow } from '../gates/window.js';
+import { isByPerson } from '../observe/nodes.js';
+import { verdictBlocker } from '../observe/tracks.js';
+import type { RolloutProgress } from '../record/progress.js';
+import { type PoolRecord, type Slot, slotId } from '../record/record.js';
+import type { Pool, RolloutNode, Starts } from '../types.js';
+import { isDrainedElsewhere, markNode, type UpdateContext } from './driver.js';
 
 /** A slot that is granted now, with the write that claims its node. */
 export interface Grant<N extends RolloutNode = RolloutNode> {
@@ -52,14 +49,14 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
 }
 
 /** @param mayGrant false to bring the record up to date and nothing else */
-export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, mayGrant = true): Selection<N> {
+export function selectNodes<N extends RolloutNode>(rollout: UpdateContext<N>, mayGrant = true): Selection<N> {
   const isGranting = mayGrant && !rollout.isPaused;
   const pending = isGranting ? rollout.nodes.flatMap((each) => pendingGrant(rollout, each) ?? []) : [];
   const unsafe = pending.filter(({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined);
   const isWithdrawn = (each: Grant<N>): boolean => isTooLate(rollout, each) || (unsafe.includes(each) && !waitsOutTie(rollout, each));
   const withdrawn = new Set(pending.filter(isWithdrawn).map(({ node }) => node));
   const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
-  const added = isGranting ? [...selectedByPeople(rollout), ...nodesNamed(rollout, starts?.start ?? [])] : [];
+  const added = isGranting ? nodesNamed(rollout, starts?.start ?? []) : [];
   const grants = [
     ...pending.filter((each) => !withdrawn.has(each.node) && !unsafe.includes(each)),
     ...added.map((each) => grant(rollout, each, claimTime(each.marks, rollout.now))),
@@ -76,37 +73,26 @@ export function selectNodes<N extends RolloutNode>(rollout: RolloutContext<N>, m
   };
 }
 
-const needsStarts = ({ record, nodes }: RolloutContext): boolean =>
-  record?.progress !== undefined || nodes.some(({ phase, isAuto }) => isAuto && phase !== 'Idle');
+const needsStarts = ({ record, nodes }: UpdateContext): boolean =>
+  record?.progress !== undefined || nodes.some(({ phase }) => phase !== 'Idle');
 
 function nodesNamed<N extends RolloutNode>({ nodes }: Pool<N>, names: readonly string[]): readonly N[] {
   const byName = new Map(names.length === 0 ? [] : nodes.map((each) => [each.name, each]));
   return names.flatMap((name) => byName.get(name) ?? []);
 }
 
-/** In a manual pool, people set the limit, unless the policy does. */
-function selectedByPeople<N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] {
-  const { nodes, slots, policy } = rollout;
-  const selected = nodes.filter((each) => !each.isAuto && each.phase === 'Selected' && mayBegin(rollout, each));
-  const safe = selected.filter((each) => controlPlaneBlocker(rollout, each) === undefined);
-  const chosen = fitting(
-    rollout,
-    oneControlPlaneNode(safe, ({ node }) => node),
-  );
-  return chosen.slice(0, Math.max(0, (policy.manualMaximumParallel ?? Infinity) - slots.size - minReadyWaits(rollout).length));
-}
-
-function grant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N, since: string): Grant<N> {
+function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since: string): Grant<N> {
   const claim = { target: each.target!, since };
   // A drain that its controller has left starts again from the beginning.
   const phase =
     each.phase === 'Draining' && !isDrainedElsewhere(rollout, each) ? 'Selected' : each.phase === 'Updating' ? 'Ready' : each.phase;
   const effects = transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ?? [];
-  return { node: each, slot: { uid: each.node.metadata?.uid ?? '', ...claim }, writes: markNode(rollout, each, effects, { claim }) };
+  const writes = own(rollout.cluster.unwritable, each.name) === undefined ? markNode(rollout, each, effects, { claim }) : [];
+  return { node: each, slot: { uid: each.node.metadata?.uid ?? '', ...claim }, writes };
 }
 
 /** A slot that the record grants and the node does not show yet, or an update that another orchestrator began. */
-function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N): Grant<N> | undefined {
+function pendingGrant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N): Grant<N> | undefined {
   const { name, node, marks: found, phase } = each;
   // A success without a claim no longer needs one.
   if (phase === 'Idle' || phase === 'Succeeded' || found.claim !== undefined) return undefined;
@@ -122,36 +108,35 @@ function pendingGrant<N extends RolloutNode>(rollout: RolloutContext<N>, each: N
 }
 
 /** A slot for a target that the driver does not know is a leftover. */
-const isUnused = ({ driver }: RolloutContext, each: RolloutNode, { target }: Slot): boolean =>
+const isUnused = ({ driver }: UpdateContext, each: RolloutNode, { target }: Slot): boolean =>
   !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
 /**
  * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale, or a
  * marked job may have landed on it.
  */
-function isTooLate({ driver, cluster, policy, setAside, podsOn, starts, now }: RolloutContext, { node: each, slot }: Grant): boolean {
-  const { name, node, phase, isAuto } = each;
+function isTooLate({ driver, cluster, policy, rules, setAside, podsOn, starts, now }: UpdateContext, { node: each, slot }: Grant): boolean {
+  const { name, node, phase } = each;
   if (holdsSlot(phase)) return false;
+  if (own(cluster.unwritable, name) !== undefined) return true;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
   if (stagingFailure(node, { policy, now }) !== undefined) return true;
-  const context = { rules: rulesOf(policy), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
-  if (isAuto && closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
-  const { progress, blocker } = isAuto ? starts() : {};
+  const { progress, blocker } = starts();
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
+  if (isByPerson(each)) return false;
+  const context = { rules: rules(), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
+  if (closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
   if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
   if (progress === undefined) return false;
-  return (
-    outsideWindow(context, progress) !== undefined ||
-    missesWindow(context, progress, { node, drainTimeout: drainTimeoutOf(each) }, slot.since)
-  );
+  return outsideWindow(context, progress) !== undefined || missesWindow(context, progress, each, slot.since);
 }
 
 /** The slot stays unused until the other control plane nodes have lost theirs, which takes moments unless their pool is paused. */
-const waitsOutTie = ({ controlPlane, now }: RolloutContext, { node, slot }: Grant): boolean =>
+const waitsOutTie = ({ controlPlane, now }: UpdateContext, { node, slot }: Grant): boolean =>
   Date.parse(now) < Date.parse(slot.since) + minute && winsTie(controlPlane()!, node.name);
 
 /** A slot that is not in use leaves the record only after a write or a live read has shown that its claim cannot arrive any more. */
-function reviewSlots(rollout: RolloutContext, withdrawn: ReadonlySet<RolloutNode>) {
+function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>) {
   const members = new Map(nodesNamed(rollout, [...rollout.slots.keys()]).map((each) => [each.name, each]));
   const kept = new Map<string, Slot>();
   const closing = new Map<string, Write>();

@@ -1,15 +1,15 @@
 import type { TaintEffect } from '../../node/encode.js';
 import { hasSoftTaint, hasTaintOfRollout, taintOwnerOf } from '../../node/soft-taint.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { markNode } from '../nodes.js';
-import { isLeftOut } from '../set-aside.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import { isLeftOut } from '../record/set-aside.js';
+import type { RolloutNode } from '../types.js';
+import { markNode, type UpdateContext } from './driver.js';
 
 /** Whether the rollout is going to drain the node. A hold, a pause or a manual pool only delays that, so such nodes keep the taint. */
-const isAwaited = ({ setAside }: RolloutContext, { name, isLeaving }: RolloutNode): boolean => !isLeaving && !isLeftOut(setAside, name);
+const isAwaited = ({ setAside }: UpdateContext, { name, isLeaving }: RolloutNode): boolean => !isLeaving && !isLeftOut(setAside, name);
 
 /** What the patch that makes a node a candidate does about its taint. */
-export function taintOfCandidate(rollout: RolloutContext, each: RolloutNode): readonly TaintEffect[] {
+export function taintOfCandidate(rollout: UpdateContext, each: RolloutNode): readonly TaintEffect[] {
   // machine-controller-manager taints before it labels. Without an owner, its taint goes with the rollout.
   if (each.settings.isTaintedByManager === true && hasSoftTaint(each.node)) return [];
   return [isAwaited(rollout, each) ? 'add soft taint' : 'suspend soft taint'];
@@ -19,7 +19,7 @@ export function taintOfCandidate(rollout: RolloutContext, each: RolloutNode): re
  * The taint comes and goes with the candidate label. These are the cases that have no such patch. A taint that someone else removed is not
  * put back, because two programs could undo each other's writes for ever.
  */
-export const planSoftTaints = (rollout: RolloutContext): readonly Decision[] =>
+export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, node, phase } = each;
     const change = (why: string, effect: TaintEffect) => decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));

@@ -5,13 +5,14 @@ import { claimTime, formatRefusal, refusalOf } from '../../node/history.js';
 import { transitionFor } from '../../node/transitions.js';
 import { timeoutOf } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { quorumBlocker } from '../control-plane.js';
-import { drainOf } from '../drain.js';
-import { isDrainedElsewhere, markNode, mirror, transition } from '../nodes.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import { quorumBlocker } from '../gates/control-plane.js';
+import { isByPerson } from '../observe/nodes.js';
+import type { RolloutNode } from '../types.js';
+import { drainOf } from './drain.js';
+import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 
 /** Takes every node that holds a slot one step further: drain, ready mark, deadline, result. */
-export const planUpdates = (rollout: RolloutContext): readonly Decision[] =>
+export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.isGoing) return undefined;
     if (each.phase === 'Draining') return drain(rollout, each);
@@ -24,7 +25,7 @@ export const planUpdates = (rollout: RolloutContext): readonly Decision[] =>
  * Gives back the nodes whose pods cannot leave because of a disruption budget: a cordon for nothing only costs capacity, and a pod is not
  * killed because its budget is used up. The node is tried again after a pause that grows.
  */
-export const planGivenUp = (rollout: RolloutContext): readonly Decision[] =>
+export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
     const reason = drainOf(rollout, each)?.givenUp;
@@ -36,7 +37,7 @@ export const planGivenUp = (rollout: RolloutContext): readonly Decision[] =>
 export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
   claim !== undefined && target !== undefined && claim.target !== target;
 
-function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { name, marks: found } = each;
   const { claim } = found;
   if (claim === undefined) return undefined;
@@ -65,10 +66,10 @@ function drain(rollout: RolloutContext, each: RolloutNode): Decision | undefined
 }
 
 /** An agent never reports a configuration that it has applied before. */
-const finishAtOnce = (rollout: RolloutContext, each: RolloutNode): Decision | undefined =>
+const finishAtOnce = (rollout: UpdateContext, each: RolloutNode): Decision | undefined =>
   transition(rollout, each, ['acknowledge', 'already-updated']);
 
-function watchDeadline(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function watchDeadline(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { policy, driver, now } = rollout;
   const { name, marks: found, phase, settings } = each;
   const applied = phase === 'Ready' ? driver.appliedConfiguration?.(each) : undefined;
@@ -82,27 +83,27 @@ function watchDeadline(rollout: RolloutContext, each: RolloutNode): Decision | u
   return decide('fail-overdue', `Node/${name}`, row.why, recorded.length > 0 ? recorded : markNode(rollout, each, row.then));
 }
 
-function acceptFailure(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
-  if (each.isAuto && isOutdatedClaim(each)) return retarget(rollout, each);
+function acceptFailure(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+  if (!isByPerson(each) && isOutdatedClaim(each)) return retarget(rollout, each);
   // The ready mark of an overdue node stays, so that a late success still counts.
   return each.isOverdue ? undefined : acknowledge(rollout, each, 'failed');
 }
 
-function acceptSuccess(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function acceptSuccess(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const success = rollout.driver.judgeSuccess(each);
   if (success.is === 'for another target') return reject(rollout, each);
   if (success.is === 'outdated') return retarget(rollout, each);
   return success.is === 'unconfirmed' && each.marks.claim !== undefined ? undefined : acknowledge(rollout, each, 'succeeded');
 }
 
-function acknowledge(rollout: RolloutContext, each: RolloutNode, result: 'failed' | 'succeeded'): Decision | undefined {
+function acknowledge(rollout: UpdateContext, each: RolloutNode, result: 'failed' | 'succeeded'): Decision | undefined {
   const row = transitionFor(each.phase, 'acknowledged', 'orchestrator')!;
   const writes = [...mirror(rollout, each, result), ...(each.marks.ready ? markNode(rollout, each, row.then) : [])];
   return decide('acknowledge', `Node/${each.name}`, row.why, writes);
 }
 
 /** Another run may reach the right target, but after a few the node fails, so that a person notices. */
-function reject(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function reject(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = each.marks;
   const event = rejectedResults >= rollout.policy.maximumRejectedResults ? 'rejected-too-often' : 'result-rejected';
   const message = `The agent keeps reporting success for ${attempt?.target ?? 'no target'} instead of ${claim?.target ?? 'no target'}`;
@@ -110,7 +111,7 @@ function reject(rollout: RolloutContext, each: RolloutNode): Decision | undefine
 }
 
 /** Claims the node for the wanted target, and drains it again. */
-function retarget(rollout: RolloutContext, each: RolloutNode): Decision | undefined {
+function retarget(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { target, marks: found } = each;
   return target === undefined
     ? undefined

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { explain, planNodeDrain, planPool } from '../../../src/index.js';
-import { orderCandidates } from '../../../src/rollout/order.js';
+import { orderCandidates } from '../../../src/rollout/gates/order.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 

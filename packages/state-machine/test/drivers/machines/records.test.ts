@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
-import { formatRecord, planPool, type PoolSnapshot, readRecord, recordedNodes, templateHashOf } from '../../../src/index.js';
+import { formatRecord, planPool, type PoolSnapshot, readRecord, recordedNodes, statusOfPool, templateHashOf } from '../../../src/index.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
@@ -71,12 +71,15 @@ describe('a record that an earlier holder left behind', () => {
     expect(Object.keys(recordOn(pool, 'pool-z1')?.selected ?? {})).toEqual(['node-01']);
   });
 
-  it.each(['{', '[]', '{"selected":{}}'])('that reads %s is replaced by one that can be read, in a pool that is at rest', (text) => {
+  it.each(['{', '[]', '{"selected":{}}'])('that reads %s is left as it is, and needs a person even in a pool that is at rest', (text) => {
     const pool = drive(leftOn('pool-z1', {}));
     pool.useClass('metal-v1');
     pool.patchDeployment({ metadata: { annotations: { [marks.poolRecord]: text } } });
     pool.settle();
-    expect(recordOn(pool, 'pool-z1')?.selected).toEqual({});
+    expect(pool.world.snapshot().deployments[0]?.metadata?.annotations?.[marks.poolRecord]).toBe(text);
+    expect(statusOfPool(pool.world.snapshot(), {}, now).needsPerson?.detail).toMatch(
+      /of MachineDeployment pool-z1 is damaged.*; upgrade, or remove it/,
+    );
   });
 
   it('names nodes that are to be read with the pool', () => {

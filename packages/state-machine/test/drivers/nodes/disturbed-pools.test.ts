@@ -168,18 +168,15 @@ describe('the condition Blocked', () => {
 
   it('names the control plane node that has to be repaired', () => {
     const cluster = new Cluster('AB', { nodeSelector: {} }).report('A', 'outdated').report('B', 'up-to-date').patch('B', ready('False'));
-    expect(findCondition(cluster.settle().pools.get('metal'), 'Blocked')).toMatchObject({
+    expect(findCondition(cluster.settle().settle(60).pools.get('metal'), 'Blocked')).toMatchObject({
       status: 'True',
       message: expect.stringContaining('control plane node B is not ready'),
     });
   });
 
-  it.each([
-    [{}, 'True'],
-    [{ until: '2030-01-01T00:00:00Z' }, 'False'],
-  ])('is, for a node with the hold %j, %s', (hold, status) => {
+  it.each([{}, { until: '2030-01-01T00:00:00Z' }])('stays false for a node with the hold %j', (hold) => {
     const cluster = new Cluster('a').patch('a', holdPatch(hold));
-    expect(cluster.report('a', 'outdated').settle().conditions()).toBe(`Complete=False/Held Blocked=${status}`);
+    expect(cluster.report('a', 'outdated').settle().settle(120).conditions()).toBe('Complete=False/Held Blocked=False');
     expect(findCondition(cluster.pools.get('metal'), 'Complete')?.message).toMatch(/^on a, held until/);
   });
 });

@@ -45,13 +45,13 @@ describe('a rollout', () => {
 
   it('starts nothing while it is paused, and lets a running update finish', () => {
     const cluster = outdated('ab').apply({ paused: true });
-    expect([cluster.finish(), cluster.conditions()]).toEqual([['a'], 'Complete=False/Paused Blocked=True']);
+    expect([cluster.finish(), cluster.conditions()]).toEqual([['a'], 'Complete=False/Paused Blocked=False']);
     expect(cluster.apply({ paused: false }).finish()).toEqual(['b']);
   });
 
   it('of a manual pool updates the nodes that a person selects', () => {
     const cluster = outdated('abc', { orchestrationType: 'Manual', policy: { manualMaximumParallel: 1 } });
-    expect([cluster.away(), cluster.conditions(), cluster.plan().warnings]).toEqual(['', 'Complete=False/Manual Blocked=True', []]);
+    expect([cluster.away(), cluster.conditions(), cluster.plan().warnings]).toEqual(['', 'Complete=False/Manual Blocked=False', []]);
     for (const name of ['b', 'c']) cluster.patch(name, label(marks.selected, 'true'));
     expect([cluster.finish(), cluster.waitsFor('a')]).toEqual([['b', 'c'], 'MANUAL']);
   });

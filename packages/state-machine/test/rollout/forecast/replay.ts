@@ -4,13 +4,13 @@ import { nameOf } from '../../../src/objects/helpers.js';
 import { day, timestamp } from '../../../src/objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
 import { rulesOf } from '../../../src/policy/rules.js';
-import { closingTimes } from '../../../src/rollout/closing.js';
+import { closingTimes } from '../../../src/rollout/gates/closing.js';
 import { assume, type Assumed, type RolloutAssumptions } from '../../../src/rollout/forecast/assumptions.js';
 import { ForecastRecorder, nextChance } from '../../../src/rollout/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/rollout/forecast/types.js';
-import { verdictBlocker } from '../../../src/rollout/health/tracks.js';
-import { minReadyWaits } from '../../../src/rollout/limit.js';
-import { progressOfNodes } from '../../../src/rollout/steps/starts.js';
+import { nodeInState } from '../../../src/rollout/observe/nodes.js';
+import { verdictBlocker } from '../../../src/rollout/observe/tracks.js';
+import { minReadyWaits } from '../../../src/rollout/gates/limit.js';
 import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';
 import { contextOf } from '../../../src/drivers/machines/driver.js';
 import { explain } from '../../../src/drivers/machines/explain.js';
@@ -33,10 +33,10 @@ export function replay(start: SnapshotInput, policy: PoolPolicy, assumptions: In
   const known = new Set(view.snapshot.nodes.map(nameOf));
   const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]));
   const verdicts = [...final.starts().verdicts];
-  const nodes = progressOfNodes(final, final.nodes).filter(({ node }) => known.has(nameOf(node)));
+  const nodes = final.nodes.filter(({ node, state }) => state !== 'leaving' && known.has(nameOf(node)));
   const lost = verdicts.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
   const forecast = recorder.forecast({
-    nodes: [...nodes, ...lost.map(([name]) => ({ node: { metadata: { name } }, state: 'failed' as const }))],
+    nodes: [...nodes, ...lost.map(([name]) => nodeInState({ metadata: { name } }, 'failed'))],
     failures: new Map(verdicts.map(([name, verdict]) => [name, verdictBlocker(name, verdict)])),
     limit: maxUnavailableOf(view, resolved),
     shootInfo: view.snapshot.shootInfo,

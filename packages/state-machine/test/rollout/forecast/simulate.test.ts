@@ -1,6 +1,8 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '../../../src/index.js';
+import { rulesOf } from '../../../src/policy/rules.js';
+import { nodeInState } from '../../../src/rollout/observe/nodes.js';
 import { simulate as simulateNodes } from '../../../src/rollout/forecast/simulate.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
@@ -38,7 +40,7 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
     (snapshot, policy) =>
       simulateNodes(
         'simulate',
-        { ...snapshot, nodes: snapshot.nodes.map((node) => ({ node, state: 'waiting' })), policy, maxUnavailable: 2 },
+        { ...snapshot, nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')), rules: rulesOf(policy), maxUnavailable: 2 },
         { now },
       ),
   ],

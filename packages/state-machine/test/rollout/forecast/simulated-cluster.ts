@@ -4,10 +4,12 @@ import { decodeNode } from '../../../src/node/decode.js';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { mergePatch } from '../../../src/objects/merge.js';
 import type { PoolPolicy } from '../../../src/policy/policy.js';
+import { rulesOf } from '../../../src/policy/rules.js';
+import { nodeInState } from '../../../src/rollout/observe/nodes.js';
 import { healthyPod, recovered } from '../../../src/rollout/forecast/assumptions.js';
 import { type BudgetModel, modelBudgets } from '../../../src/rollout/forecast/budgets.js';
-import { workloadOf } from '../../../src/rollout/health/pods.js';
-import { formatRecord } from '../../../src/rollout/record.js';
+import { workloadOf } from '../../../src/rollout/observe/pods.js';
+import { formatRecord } from '../../../src/rollout/record/record.js';
 import type { StepContext } from '../../../src/drivers/machines/context.js';
 import { planPool } from '../../../src/drivers/machines/plan.js';
 import { type Rehearsal, rehearse } from '../../../src/drivers/machines/rehearse.js';
@@ -25,7 +27,12 @@ export class SimulatedCluster {
     private readonly policy: PoolPolicy,
   ) {
     const start = optimistic(context);
-    this.budgets = modelBudgets({ ...start, nodes: start.nodes.map((node) => ({ node, state: 'waiting' })), policy, maxUnavailable: 0 });
+    this.budgets = modelBudgets({
+      ...start,
+      nodes: start.nodes.map((node) => nodeInState(node, 'waiting')),
+      rules: rulesOf(policy),
+      maxUnavailable: 0,
+    });
     this.world = rehearse(start);
   }
 

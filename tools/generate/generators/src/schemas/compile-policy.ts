@@ -49,7 +49,12 @@ function docComment(paragraphs: readonly string[]): string {
   return `  /**\n${lines.map((line) => `   * ${line}`.trimEnd()).join('\n')}\n   */\n`;
 }
 
-const driverNames: Readonly<Record<string, string>> = { machines: 'the controller', manual: 'the conductor', nodes: 'plain nodes' };
+const driverNames: Readonly<Record<string, string>> = {
+  machines: 'the controller',
+  manual: 'the conductor',
+  nodes: 'plain nodes',
+  'by-hand': 'selection by hand',
+};
 
 const ignoredBy = (key: Key): string[] => Object.keys(key.ignoredBy ?? {}).map((driver) => driverNames[driver] ?? driver);
 

@@ -3,7 +3,7 @@ import { decodeNode, isOrderOfOthers } from '../../../node/decode.js';
 import { claimId } from '../../../node/marks.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
-import { slotId } from '../../../rollout/record.js';
+import { slotId } from '../../../rollout/record/record.js';
 import { opening } from '../../../rollout/steps/closing.js';
 import { giveBack } from '../../../rollout/steps/release.js';
 import type { StepContext } from '../context.js';

@@ -1,5 +1,5 @@
 import { countOf } from '../../../objects/helpers.js';
-import { isFitForRelease } from '../../../rollout/steps/release.js';
+import { isFitForRelease } from '../../../rollout/observe/nodes.js';
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';

@@ -1,0 +1,102 @@
+import { blocked, type Blocker } from '../../../objects/blocker.js';
+import { nameOf, own } from '../../../objects/helpers.js';
+import { actionsAt, type Moment, timeoutOfAction } from '../../../policy/actions.js';
+import type { StartContext, Verdict } from '../../types.js';
+import { detailOf } from './checks.js';
+import type { Call, HookedNode } from './types.js';
+
+/** The pool as the driver sees it, and with its verdicts. */
+export interface HookFacts {
+  readonly given: StartContext;
+  readonly context: StartContext;
+  readonly verdicts: ReadonlyMap<string, Verdict>;
+}
+
+type HookEvent = HookedNode['event'];
+
+const momentOf = (event: HookEvent): Moment => (event === 'before' ? 'before' : 'after');
+const idOf = ({ node, event, since, due }: HookedNode): string => `hook/${due[0]}/${event}/${node}/${since}`;
+const isFinal = (event: HookEvent): boolean => event === 'updated' || event === 'cancelled';
+
+/** The hook that has to run before the checks after a node, since it may undo what they would object to. */
+export function awaitedHook({ policy, progress }: StartContext, node: string): string | undefined {
+  const entry = progress?.hooks?.find((each) => each.node === node);
+  const names = actionsAt(policy.hooks, 'after').map(({ name }) => name);
+  if (entry === undefined) return undefined;
+  // The hooks have yet to learn that the node is back.
+  if (!isFinal(entry.event)) return names[0] && `hook ${names[0]}`;
+  const name = entry.due.find((each) => names.includes(each));
+  return name && `hook ${name}${entry.failure === undefined ? '' : ` (${entry.failure})`}`;
+}
+
+/** Whether hooks were told that the node is about to start. It then stays first in line. */
+export const isAnnounced = ({ progress }: StartContext, node: string): boolean =>
+  progress?.hooks?.some((each) => each.node === node && each.event === 'before') === true;
+
+/**
+ * What the hooks have to learn, from the state of the nodes alone. So nothing is missed while no program runs, and a node that something
+ * else started is announced late.
+ *
+ * @param starting the nodes that start as soon as their hooks have run
+ */
+export function followHooks(facts: HookFacts, starting: readonly string[]): readonly HookedNode[] {
+  const { policy, progress, nodeNamed, now } = facts.given;
+  if (!policy.hooks?.length) return [];
+  const stored = new Map(progress?.hooks?.map((entry) => [entry.node, entry]));
+  const away = facts.context.nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ node }) => nameOf(node));
+  return [...new Set([...stored.keys(), ...away.sort(), ...starting])].flatMap((node) => {
+    const entry = stored.get(node);
+    const event = starting.includes(node) ? 'before' : eventOf(facts, node, entry?.event);
+    if (event === undefined) return [];
+    const names = actionsAt(policy.hooks, momentOf(event)).map(({ name }) => name);
+    const target = (event === 'before' ? undefined : entry?.target) ?? nodeNamed(node)?.target;
+    const next = entry?.event === event ? answered(facts.given, entry, names) : { node, target, event, since: now, due: names };
+    return isFinal(event) && next.due.length === 0 ? [] : [next];
+  });
+}
+
+function eventOf({ given, context, verdicts }: HookFacts, node: string, told: HookEvent | undefined): HookEvent | undefined {
+  const [found, verdict] = [context.nodeNamed(node), verdicts.get(node)];
+  if (found?.state === 'failed') return 'failed';
+  // It has not ended: it may recover or fail.
+  if (verdict !== undefined && verdict.isCheck !== true) return told;
+  if (verdict === undefined && (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))) return 'before';
+  if (told === undefined || isFinal(told)) return told;
+  return found?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true ? 'updated' : 'cancelled';
+}
+
+/** @param names the policy's hooks for the entry's event. One that was taken out of the policy is no longer due. */
+function answered({ answers }: StartContext, entry: HookedNode, names: readonly string[]): HookedNode {
+  const answer = own(answers, idOf(entry));
+  const due = entry.due.slice(answer?.isOk === true ? 1 : 0).filter((name) => names.includes(name));
+  return { ...entry, due, failure: due[0] === entry.due[0] ? (answer ? detailOf(answer) : entry.failure) : undefined };
+}
+
+/** One hook runs at a time, and those after a node come first: what they undo must not be undone after the next node has asked for it. */
+export const nextHooked = (entries: readonly HookedNode[]): HookedNode | undefined =>
+  entries.find(({ due, event }) => due.length > 0 && event !== 'before') ?? entries.find(({ due }) => due.length > 0);
+
+export function hookBlocker({ node, event, due: [name], failure }: HookedNode): Blocker<'HOOK_DUE'> {
+  const which = `hook ${name} ${momentOf(event)} ${node}`;
+  if (failure === undefined) return blocked('HOOK_DUE', `waiting for ${which}`);
+  return blocked('HOOK_DUE', `${which} failed: ${failure}`, { help: 'it is repeated until it succeeds or is taken out of the policy' });
+}
+
+/** Undefined until the record says that the call is due: after a crash, the next run has to know that it may have been made. */
+export function hookCall({ given, context, verdicts }: HookFacts, entries: readonly HookedNode[]): Call | undefined {
+  const entry = nextHooked(entries);
+  if (entry === undefined || !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry))) return undefined;
+  const { node, target, event, due } = entry;
+  const action = given.policy.hooks!.find(({ name }) => name === due[0])!;
+  // A node that only its checks hold back is not away. They may be waiting for this very hook.
+  const isAway = (other: HookedNode): boolean =>
+    other.event === 'failed'
+      ? verdicts.get(other.node)?.isCheck !== true
+      : other.event === 'before' && (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
+  return {
+    ...{ id: idOf(entry), kind: 'hook', name: action.name, when: momentOf(event), node, target, action },
+    othersAway: entries.filter((other) => other !== entry && isAway(other)).length,
+    ...(event !== 'before' && { outcome: event }),
+    timeoutMilliseconds: timeoutOfAction(action),
+  };
+}

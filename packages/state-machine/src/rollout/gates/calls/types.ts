@@ -1,0 +1,63 @@
+import type { Check } from '../../../policy/values.js';
+
+/** How the update of a node ended. `cancelled`: it never began, was called off, or the node was set aside or removed. */
+type CallOutcome = 'updated' | 'failed' | 'cancelled';
+
+/**
+ * A check or hook whose answer a plan needs. Make the call, and pass its answer to later plans for as long as they list it. Repeat a check,
+ * or a hook that failed, only after a plan that had the last answer was stored. Never run two hooks of a pool at once.
+ */
+export interface Call {
+  /** The key of its answer. It changes when an earlier answer no longer counts. */
+  readonly id: string;
+  readonly kind: 'check' | 'hook';
+  readonly name: string;
+  readonly when: 'before' | 'after';
+  readonly node: string;
+  /** What the node is to run. A conductor does not know it. */
+  readonly target?: string | undefined;
+  /** How many other nodes of the pool are away for their update, failed ones included. */
+  readonly othersAway: number;
+  /** Only for a hook after a node. */
+  readonly outcome?: CallOutcome | undefined;
+  /** Its entry in the policy. */
+  readonly action: Check;
+  /** After this time the call has failed. */
+  readonly timeoutMilliseconds: number;
+}
+
+/** How a call ended. */
+export interface CallAnswer {
+  /** False for an error or a timeout too. */
+  readonly isOk: boolean;
+  /** A short phrase, such as `answered 503`. It is stored in the cluster, so it must not quote an address or a response. */
+  readonly detail: string;
+  /** When the call ended, RFC 3339. The answer to a check counts for 20 seconds plus the check's timeout. */
+  readonly at: string;
+}
+
+/** The last result of a check, before or after nodes. */
+export interface CheckResult {
+  readonly name: string;
+  readonly when: 'before' | 'after';
+  /** Absent until it has answered. */
+  readonly isOk?: boolean | undefined;
+  /** Why it failed, and for which node. */
+  readonly detail?: string | undefined;
+  readonly node?: string | undefined;
+  /** Since when it has passed or failed, RFC 3339. */
+  readonly since?: string | undefined;
+}
+
+/** What the hooks have to learn about a node. It is kept from the first hook before the node until the last one after it. */
+export interface HookedNode {
+  readonly node: string;
+  readonly target?: string | undefined;
+  readonly event: 'before' | CallOutcome;
+  /** When that event became due, RFC 3339. */
+  readonly since: string;
+  /** The hooks that have yet to succeed for it, in order. */
+  readonly due: readonly string[];
+  /** Why the first of them failed last. */
+  readonly failure?: string | undefined;
+}

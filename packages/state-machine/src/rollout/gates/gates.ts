@@ -1,0 +1,162 @@
+// Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
+// To add a gate, add its function to a list here and its code to objects/blocker-codes.ts.
+import { isRecord, type Node, requireTimestamp } from '@gardener-inplace/api';
+import { holdBlocker } from '../../node/hold.js';
+import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
+import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { blocked, type Blocker, type BlockerCode, blockerOf } from '../../objects/blocker.js';
+import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
+import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { timestamp } from '../../objects/time.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { isTracked } from '../observe/nodes.js';
+import { podsNotStarting } from '../observe/nothing-starts.js';
+import type { Observation } from '../observe/observe.js';
+import { setAsideBlocker } from '../record/set-aside.js';
+import type { BlockerOfPolicy, Gate, GateFacts, RolloutContext, RolloutNode, Selector, StartContext } from '../types.js';
+import { failureBudgetSpent, noFreeSlot } from './limit.js';
+import { markCause, markedPod, markEnd } from './pod-marks.js';
+import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy.js';
+import { stagingFailure } from './staging.js';
+
+interface NodeGateFacts extends GateFacts {
+  readonly policy: PoolPolicy;
+  readonly selection: Selector;
+  /** The record still follows its last update. */
+  readonly isTracked: boolean;
+}
+
+/** Why no further node of the pool is selected at the moment. */
+export type SelectionStop =
+  | 'UNREADABLE'
+  | 'PAUSED'
+  | 'FAILURE_BUDGET_SPENT'
+  | 'WAITING_FOR_SURGE'
+  | 'PODS_NOT_STARTING'
+  | 'NO_FREE_SLOT'
+  | 'POLICY'
+  | 'MANUAL'
+  | 'NOTHING_TO_SELECT';
+
+/** @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a person's selection is judged */
+type PoolGate = (rollout: RolloutContext, candidates: readonly RolloutNode[] | undefined) => Blocker<BlockerCode> | undefined;
+
+/** People set their own limits. */
+const unlessByPerson =
+  (gate: (rollout: RolloutContext, candidates: readonly RolloutNode[]) => ReturnType<PoolGate>): PoolGate =>
+  (rollout, candidates) =>
+    candidates && gate(rollout, candidates);
+
+/** 1. The state of the pool. */
+const poolGates: readonly PoolGate[] = [
+  ({ driver }) => driver.unreadable,
+  ({ isPaused }) => (isPaused ? reasons.paused : undefined),
+  unlessByPerson(({ isAuto }) => (isAuto ? undefined : reasons.manual)),
+  unlessByPerson(failureBudgetSpent),
+  unlessByPerson(({ driver }) => driver.prerequisite?.()),
+  unlessByPerson((_, candidates) => (candidates.length === 0 ? reasons.nothingToSelect : undefined)),
+  unlessByPerson(noFreeSlot),
+  podsNotStarting,
+];
+
+/** 2. The rollout policy, which a person's selection skips. What needs a person comes first. */
+const policyGates: readonly ((seen: Observation) => BlockerOfPolicy | undefined)[] = [
+  tooManyFailures,
+  canariesUnproven,
+  waveUpdating,
+  podsNotReady,
+  pauseBetweenWaves,
+  ({ context, progress }) => outsideWindow(context, progress),
+];
+
+/** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
+export const requestGate = (node: Node, { setAside, now }: Pick<StartContext, 'setAside' | 'now'>): BlockerOfPolicy | undefined =>
+  setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
+
+/** 4. The state of the node. */
+const nodeGates: readonly Gate<NodeGateFacts>[] = [
+  (node) => (isUpdatedByGardenlet(node) ? { code: 'GARDENLET', cause: 'gardenlet updates this node itself' } : undefined),
+
+  (node) => {
+    const cause = whyBeingRemoved(node);
+    return cause === undefined ? undefined : { code: 'SCALED_DOWN', cause };
+  },
+
+  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all cordoned nodes alone.
+  (node, { selection, policy }) => {
+    const { skipForeignCordons, owner } = policy;
+    const isForeign = selection === 'ours' ? skipForeignCordons && readMarks(node).cordonOwner !== owner : selection === 'handed-over';
+    return isForeign && node.spec?.unschedulable === true
+      ? { code: 'FOREIGN_CORDON', cause: 'someone else cordoned the node', help: 'uncordon it to let it be updated' }
+      : undefined;
+  },
+
+  (node, { selection }) =>
+    selection === 'by-person' || isReady(node)
+      ? undefined
+      : { code: 'NOT_READY', cause: 'the node is not ready, so its agent cannot update it', help: 'repair or replace the node' },
+
+  // If the last update keeps its critical components from starting, only the next one helps.
+  (node, { selection, isTracked }) => {
+    const taint = selection === 'handed-over' && !isTracked ? startingTaint(node) : undefined;
+    return taint === undefined
+      ? undefined
+      : { code: 'NODE_TAINTED', cause: `the node is waiting for its critical components (${taint})`, help: 'it is updated once they run' };
+  },
+];
+
+// 5. The disruption budgets of its pods: budget-gate.ts.
+
+/** 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from `podHoldSince` on. */
+export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>
+  zone === undefined || zoneOf(node) === zone
+    ? undefined
+    : blocked('OTHER_ZONE_FIRST', `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`);
+
+export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): BlockerOfPolicy | undefined {
+  if (markedPod(context, node) === undefined) return undefined;
+  const cause = markCause(context, node);
+  if (podHoldSince === undefined)
+    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the mark to change that' });
+  const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
+  if (context.time >= end) return undefined;
+  const until = timestamp(end);
+  return blocked('HELD_BY_POD', cause, { help: `the node waits for it to finish or lose the mark, until ${until} at most`, until });
+}
+
+export const poolBlocker: PoolGate = (rollout, candidates) => firstOf(poolGates, rollout, candidates);
+
+export const policyBlocker = (seen: Observation) => firstOf(policyGates, seen);
+
+/** Lists 3 and 4 for a waiting node. */
+export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const { driver, policy, cluster, podsOn, now } = rollout;
+  const { node, name, selection } = each;
+  const objection = driver.objection?.(each);
+  if (objection !== undefined) return blockerOf(objection);
+  const facts = { pods: podsOn(name), now, policy, selection, isTracked: selection === 'handed-over' && isTracked(rollout, each) };
+  const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? callerBlocker(driver.gates, node, facts);
+  const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
+  return found ?? (cause === undefined ? stagingFailure(node, facts) : blockerOf(cause));
+}
+
+/** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
+export function callerBlocker(gates: readonly Gate[], node: Node, { pods, now }: GateFacts): Blocker | undefined {
+  const found: unknown = firstOf(gates, node, { pods, now });
+  if (found === undefined) return undefined;
+  const { code, cause, help, until } = isRecord(found) ? found : {};
+  if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))
+    throw new TypeError(`A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`);
+  return blockerOf({ code, cause, help, until: until === undefined ? undefined : requireTimestamp(until, "A gate's until") });
+}
+
+function firstOf<Arguments extends unknown[], Result>(
+  gates: readonly ((...given: Arguments) => Result | undefined)[],
+  ...given: Arguments
+): Result | undefined {
+  for (const gate of gates) {
+    const found = gate(...given);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}

@@ -1,0 +1,59 @@
+// Whose turn it is: one queue for the nodes that we select, and one for those that people have selected.
+import { countOf } from '../../objects/helpers.js';
+import { automatic, isByPerson } from '../observe/nodes.js';
+import type { Observation } from '../observe/observe.js';
+import type { BlockerOfPolicy, StartContext } from '../types.js';
+import { none, type Queue, type Stage, stages, stagesByPerson } from './stages.js';
+
+/**
+ * @param halt why no node that we select may start
+ * @param free slots under the limit
+ */
+export function nextNodes(given: StartContext, seen: Observation, halt: BlockerOfPolicy | undefined, free: number): Queue {
+  const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
+  const ours = run(stages, { nodes: automatic(waiting), halt, free }, seen, given);
+  if (given.freeForPeople === undefined) return ours;
+  // A node with a verdict keeps its slot here too.
+  const judged = countOf([...seen.verdicts.keys()], (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''));
+  const tracks = new Map([...seen.tracks, ...ours.picked.map((track) => [track.name, track] as const)]);
+  const context = { ...seen.context, freeSlots: given.freeForPeople - judged };
+  const queue = { nodes: waiting.filter(isByPerson), halt: undefined, free: context.freeSlots };
+  const theirs = run(stagesByPerson, queue, { ...seen, context, tracks }, given);
+  return {
+    ...ours,
+    again: [...ours.again, ...theirs.again],
+    picked: [...ours.picked, ...theirs.picked],
+    skipped: new Map([...ours.skipped, ...theirs.skipped]),
+    toStage: [...ours.toStage, ...theirs.toStage],
+  };
+}
+
+function run(
+  list: readonly Stage[],
+  { nodes, halt, free }: Pick<Queue, 'nodes' | 'halt' | 'free'>,
+  seen: Observation,
+  given: StartContext,
+) {
+  const queue: Queue = {
+    isByPerson: list === stagesByPerson,
+    nodes,
+    skipped: none,
+    free,
+    room: free,
+    halt,
+    repairs: [],
+    places: Infinity,
+    turns: none,
+    late: none,
+    first: new Set(),
+    again: [],
+    picked: [],
+    staging: none,
+    toStage: [],
+    blocker: undefined,
+    stored: {},
+    lateSince: () => undefined,
+  };
+  for (const stage of list) Object.assign(queue, stage(queue, seen, given));
+  return queue;
+}

@@ -1,0 +1,73 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import { nameOf, zoneOf } from '../../objects/helpers.js';
+import { type CandidateView, settingOf } from '../../policy/policy.js';
+import { automatic } from '../observe/nodes.js';
+import type { Observation } from '../observe/observe.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { RolloutNode, StartContext } from '../types.js';
+import { isAnnounced } from './calls/hooks.js';
+import { markedPod } from './pod-marks.js';
+
+type Comparator = (a: CandidateView, b: CandidateView) => number;
+
+const age = ({ node }: CandidateView): string => node.metadata?.creationTimestamp ?? '';
+const isSelected = ({ node }: CandidateView): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
+const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
+
+const oldest: Comparator = (a, b) => compare(age(a), age(b));
+const fewestPods: Comparator = (a, b) => a.pods - b.pods;
+
+/** Candidates in the order in which they get slots. The name decides last, so the order is total. */
+export function orderCandidates(candidates: readonly Node[], context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>): readonly Node[] {
+  const order = settingOf(context.policy, 'order');
+  const inFlight = new Map<string, number>();
+  for (const { node, state } of context.nodes)
+    if (state === 'updating' || state === 'failed') inFlight.set(zoneOf(node), (inFlight.get(zoneOf(node)) ?? 0) + 1);
+  const comparator = order === 'fewest-pods' ? fewestPods : typeof order === 'function' ? order : oldest;
+  const sorted = candidates
+    .map((node) => ({ node, zone: zoneOf(node), zoneInFlight: inFlight.get(zoneOf(node)) ?? 0, pods: context.podsOn(nameOf(node)).length }))
+    // Nodes that a person selected go first.
+    .sort((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || comparator(a, b) || compare(nameOf(a.node), nameOf(b.node)));
+  return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
+}
+
+/** Takes turns between zones, beginning where the fewest nodes are away. */
+function balanceZones(candidates: readonly CandidateView[]): readonly CandidateView[] {
+  const turns = new Map<string, number>();
+  return candidates
+    .map((candidate) => {
+      const turn = turns.get(candidate.zone) ?? candidate.zoneInFlight;
+      turns.set(candidate.zone, turn + 1);
+      return { candidate, turn };
+    })
+    .sort((a, b) => a.turn - b.turn || compare(a.candidate.zone, b.candidate.zone))
+    .map(({ candidate }) => candidate);
+}
+
+/** Whether the node still has a version that the pool has left in the middle of its rollout. */
+export const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
+
+/** A zone keeps its turn until all its nodes are done, failed or held. */
+export function currentZone({ policy, nodes }: StartContext, { zone }: RolloutProgress, waiting: () => readonly RolloutNode[]) {
+  if (policy.order !== 'zone-by-zone') return undefined;
+  const updating = automatic(nodes).filter(({ state }) => state === 'updating');
+  const zones = [...new Set((updating.length > 0 ? updating : waiting()).map(({ node }) => zoneOf(node)))];
+  return zone !== undefined && zones.includes(zone) ? zone : zones.sort()[0];
+}
+
+/** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
+export function inTurn(
+  { context, tracks }: Observation,
+  nodes: readonly Node[],
+  { turns, first }: { readonly turns: ReadonlyMap<string, unknown>; readonly first: ReadonlySet<Node> },
+): readonly Node[] {
+  const ordered = orderCandidates(nodes, context);
+  const rankOf = (node: Node): number => {
+    // A node that was announced or closed keeps its turn.
+    if (isAnnounced(context, nameOf(node))) return 0;
+    if (turns.has(nameOf(node))) return 1;
+    return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : 3) : 4;
+  };
+  const ranks = new Map(ordered.map((node) => [node, rankOf(node)]));
+  return ordered.toSorted((a, b) => ranks.get(a)! - ranks.get(b)! || Number(first.has(b)) - Number(first.has(a)));
+}

@@ -1,0 +1,118 @@
+import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
+import { listed, nameOf } from '../../objects/helpers.js';
+import { minute, timestamp } from '../../objects/time.js';
+import { timeText } from '../../policy/time-zones.js';
+import { windowBlocker } from '../../policy/windows.js';
+import { automatic } from '../observe/nodes.js';
+import { type Observation, rememberedNodes } from '../observe/observe.js';
+import { areMoreDue, canaryProbes, startingDaemon, unhealthyCanary } from '../observe/soak.js';
+import { verdictBlocker } from '../observe/tracks.js';
+import { hasSoaked, type RolloutProgress } from '../record/progress.js';
+import type { BlockerOfPolicy, StartContext } from '../types.js';
+import { checkBlocker, firstUnpassed } from './calls/checks.js';
+import { failureLimit } from './limit.js';
+
+/** How long missing pods are waited for if their workload cannot be read. */
+const unseenWait = 60 * minute;
+
+/** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
+export const proofBlocker = (seen: Observation): BlockerOfPolicy | undefined => canariesUnproven(seen) ?? podsNotReady(seen);
+
+/** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
+export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
+
+/** The first node that keeps its slot by a verdict, failed ones first. */
+export function firstVerdict({ verdicts }: Observation): BlockerOfPolicy | undefined {
+  const found = [...verdicts].find(([, { isFailed }]) => isFailed) ?? [...verdicts][0];
+  return found && verdictBlocker(...found);
+}
+
+type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
+
+/**
+ * How long a node is expected to take, apart from long grace periods. One update that fits no window, among others that do, is an outlier.
+ * No newer measurement could ever replace it.
+ */
+export function estimateOf(context: Calendar, { durations, netDurations = durations }: RolloutProgress): number {
+  const [longest = context.rules.expected, next = longest] = netDurations.toSorted((a, b) => b - a);
+  return next < longest && windowBlocker(context, longest)?.code === 'WINDOW_TOO_SHORT' ? next : longest;
+}
+
+export const outsideWindow = (context: Calendar, progress: RolloutProgress): BlockerOfPolicy | undefined =>
+  windowBlocker(context, estimateOf(context, progress));
+
+export function tooManyFailures({ context: { nodes: all, policy }, verdicts }: Observation): BlockerOfPolicy | undefined {
+  const nodes = automatic(all);
+  const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
+  const limit = failureLimit(policy, nodes.length);
+  if (failed.length < limit) return undefined;
+  const cause = `${listed(failed, 3)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
+  const judged = failed.find((name) => verdicts.has(name));
+  if (judged === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
+  const verdict = verdictBlocker(judged, verdicts.get(judged)!);
+  return because('TOO_MANY_FAILURES', `${cause}: ${verdict.cause}`, verdict);
+}
+
+export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined {
+  const { context, progress, verdicts } = seen;
+  const { rules, nodeNamed } = context;
+  const { canaries, soakingSince, restartedBy } = progress;
+  if (rules.canary === 0) return undefined;
+  const failed = canaries.find((name) => nodeNamed(name)?.state === 'failed');
+  const judged = failed ?? canaries.find((name) => verdicts.has(name));
+  if (judged !== undefined) {
+    const verdict = verdicts.get(judged);
+    const found = verdict === undefined ? blocked('FAILED', `${judged} failed`, retryAdvice(judged)) : verdictBlocker(judged, verdict);
+    return because(failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', `canary ${found.cause}`, found);
+  }
+  const isOver = hasSoaked(progress, rules);
+  const problem = unhealthyCanary(context, progress, seen);
+  const next = isOver ? 'the rollout goes on' : 'the soak starts again';
+  if (problem !== undefined) return blocked('CANARY_UNHEALTHY', problem, { help: `${next} once that is fixed` });
+  const starting = startingDaemon(context, progress, seen);
+  if (starting !== undefined) return blocked('CANARY_UNHEALTHY', starting, { help: 'no node starts before it is' });
+  if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
+  if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
+  const until = timestamp(Date.parse(soakingSince) + rules.soak);
+  const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
+  if (unanswered !== undefined) return checkBlocker(unanswered);
+  const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
+  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
+    until,
+  });
+}
+
+export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts }: Observation): BlockerOfPolicy | undefined {
+  const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
+  if (updating.length === 0) return undefined;
+  const judged = updating.find((name) => verdicts.has(name));
+  if (judged !== undefined) return verdictBlocker(judged, verdicts.get(judged)!);
+  return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
+}
+
+export function podsNotReady({ context, progress: { unseenSince }, recovery }: Observation): BlockerOfPolicy | undefined {
+  if (recovery === undefined) return undefined;
+  const code = 'PODS_NOT_READY';
+  if (recovery.missing !== 'unseen' || unseenSince === undefined)
+    return blocked(code, recovery.cause, { help: 'the rollout goes on once the workload has recovered' });
+  const until = timestamp(Date.parse(unseenSince) + unseenWait);
+  const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
+  return context.time < Date.parse(until) ? blocked(code, cause, { help: `the rollout waits until ${until} at most`, until }) : undefined;
+}
+
+export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): BlockerOfPolicy | undefined {
+  if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
+  const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
+  return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${timeText(until, rules.policy.timeZone)}`, { until });
+}
+
+/** Undefined if the rollout is past its canaries or has none. */
+export const missingCanaries = ({ rules }: StartContext, progress: RolloutProgress): number | undefined =>
+  rules.canary === 0 || hasSoaked(progress, rules) ? undefined : rules.canary - progress.canaries.length;
+
+/** How many nodes the policy lets start at once. */
+export const roomOfPolicy = ({ context, progress }: Observation): number =>
+  Math.min(
+    missingCanaries(context, progress) ?? Infinity,
+    context.policy.waitForPods === true ? Math.max(1, rememberedNodes - progress.running.length) : Infinity,
+  );

@@ -1,0 +1,209 @@
+// The stages that waiting nodes go through, in order. Only checks and hooks come after them.
+import type { Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { holdBlocker } from '../../node/hold.js';
+import { isReady, nameOf } from '../../objects/helpers.js';
+import { isByPerson } from '../observe/nodes.js';
+import type { Observation } from '../observe/observe.js';
+import { createRoomCheck, newTrack } from '../observe/tracks.js';
+import type { RolloutProgress, Track } from '../record/progress.js';
+import type { BlockerOfPolicy, RolloutNode, StartContext } from '../types.js';
+import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
+import { controlPlaneGate, goesFirst, oneControlPlaneNode } from './control-plane.js';
+import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
+import { currentZone, inTurn, isLeftBehind } from './order.js';
+import { podHoldStart } from './pod-marks.js';
+import { missingCanaries, outsideWindow, roomOfPolicy, tooManyFailures } from './policy.js';
+import { canaryPlaces, stageFirst } from './staging.js';
+import { missesWindow, windowTurns } from './window.js';
+
+/** The waiting nodes on their way through the stages. Each stage returns what it changes. */
+export interface Queue {
+  readonly isByPerson: boolean;
+  /** The nodes that have passed so far. */
+  readonly nodes: readonly RolloutNode[];
+  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
+  /** Free slots under the limit, and how many of them may be used now. */
+  readonly free: number;
+  readonly room: number;
+  /** Why no node of the pool may start. */
+  readonly halt: BlockerOfPolicy | undefined;
+  /** If there are some, no other node is picked. */
+  readonly repairs: readonly RolloutNode[];
+  /** How many more nodes may stage an operating system before the soak has ended. */
+  readonly places: number;
+  readonly turns: Turns;
+  /** The nodes that wait for a later window, and those that go first when one opens. */
+  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly first: ReadonlySet<Node>;
+  /** Lost nodes that start again. If there are some, none is picked. */
+  readonly again: readonly string[];
+  readonly picked: readonly Track[];
+  /** The picked nodes that stage first, and the nodes whose agents are to be asked. */
+  readonly staging: ReadonlyMap<string, BlockerOfPolicy>;
+  readonly toStage: readonly string[];
+  /** Why none is picked although the pool has room. */
+  readonly blocker: BlockerOfPolicy | undefined;
+  readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
+  /** What to remember of the windows, given how many of the picked nodes do start. */
+  readonly lateSince: (started: number) => string | undefined;
+}
+
+/** @param given the pool as the driver sees it, without verdicts */
+export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Partial<Queue>;
+
+export const stages: readonly Stage[] = [
+  requests,
+  repairs,
+  turns,
+  zones,
+  podMarks,
+  windows,
+  restarts,
+  pick,
+  staging,
+  jobs,
+  controlPlanePeers,
+];
+
+/** A person has chosen the node and its time. */
+export const stagesByPerson: readonly Stage[] = [requests, restarts, pick, staging, controlPlanePeers];
+
+export const none = new Map<never, never>();
+
+type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
+
+/** Takes the nodes that a gate refuses out of the queue. */
+function sift({ nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>, gate: NodeGate): Pick<Queue, 'nodes' | 'skipped'> {
+  const refused = new Map<string, BlockerOfPolicy>();
+  const passed = nodes.filter(({ name, node }) => {
+    const blocker = gate(node);
+    return blocker === undefined || !refused.set(name, blocker);
+  });
+  return { nodes: passed, skipped: refused.size === 0 ? skipped : new Map([...skipped, ...refused]) };
+}
+
+const eligible = ({ nodes, repairs: first }: Queue): readonly RolloutNode[] =>
+  first.length === 0 ? nodes : nodes.filter((each) => first.includes(each));
+
+const quorumOf = ({ turns: closed }: Queue, { tracks }: Observation, given: StartContext): NodeGate =>
+  controlPlaneGate(given, tracks.values(), [...closed.keys()]);
+
+function requests(queue: Queue, { context }: Observation) {
+  return sift(queue, (node) => requestGate(node, context));
+}
+
+/** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
+function repairs({ nodes, free, halt }: Queue, seen: Observation) {
+  const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
+  if (room > 0 || free < 0) return { room };
+  const hasSlot = ({ node, isWorking }: RolloutNode): boolean => !isWorking && isReady(node) && node.spec?.unschedulable !== true;
+  const found = nodes.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
+  if (found.length === 0 || policyBlocker({ ...seen, recovery: undefined }) !== undefined) return { room };
+  return { repairs: found, room: Math.min(free || found.length, roomOfPolicy(seen)) };
+}
+
+function turns({ nodes, halt }: Queue, { context, progress }: Observation) {
+  return { turns: turnsOf(context, progress, nodes, halt) };
+}
+
+/** Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for the other. */
+function zones(queue: Queue, { context, progress }: Observation) {
+  const canaries = canaryPlaces(eligible(queue), missingCanaries(context, progress));
+  const zone = currentZone(context, progress, () => eligible(queue).filter(({ node }) => canaries.gate(node) === undefined));
+  return { ...sift(queue, (node) => zoneGate(node, zone) ?? canaries.gate(node)), places: canaries.left, stored: { zone } };
+}
+
+function podMarks(queue: Queue, { context, progress }: Observation) {
+  const { zone } = queue.stored;
+  const podHoldSince = podHoldStart(context, eligible(queue), zone === progress.zone ? progress.podHoldSince : undefined, queue.room);
+  const gate: NodeGate = (node) => (waitsForJobs(context, queue.turns, node) ? undefined : podMarkGate(context, node, podHoldSince));
+  return { ...sift(queue, gate), stored: { zone, podHoldSince } };
+}
+
+/** A late node stays in the queue: jobs that finish need no grace period, so their node is closed whether it fits the window or not. */
+function windows(queue: Queue, { context, progress }: Observation) {
+  const { room, halt, skipped } = queue;
+  const found = windowTurns(context, progress, eligible(queue));
+  return {
+    late: found.skipped,
+    first: found.first,
+    turns: yieldTurns(context, queue.turns, { fitting: found.passed, late: found.skipped, room }),
+    skipped: found.skipped.size > 0 && (halt === undefined || room > 0) ? new Map([...skipped, ...found.skipped]) : skipped,
+    blocker: found.blocker,
+    lateSince: (started: number) => found.lateSince(room, started),
+  };
+}
+
+/** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
+function restarts(queue: Queue, seen: Observation, given: StartContext) {
+  const { verdicts, progress } = seen;
+  if (queue.free < 0 || verdicts.size === 0) return {};
+  const quorum = quorumOf(queue, seen, given);
+  const nodes = [...verdicts.keys()]
+    .flatMap((name) => given.nodeNamed(name) ?? [])
+    .filter((each) => each.state === 'waiting' && isByPerson(each) === queue.isByPerson && !given.isBlocked?.(each.node))
+    .filter((each) => holdBlocker(each.node, given.now) === undefined && !missesWindow(given, progress, each) && !quorum(each.node))
+    .map(({ node }) => node);
+  if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return {};
+  return { again: [...(given.admit?.(nodes) ?? nodes)].map(nameOf) };
+}
+
+function pick(queue: Queue, seen: Observation, given: StartContext) {
+  const { context, tracks } = seen;
+  if (queue.room <= 0 || queue.again.length > 0) return {};
+  const quorum = quorumOf(queue, seen, given);
+  const isDue = ({ name, node }: RolloutNode): boolean =>
+    !context.isBlocked?.(node) && (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) && quorum(node) === undefined;
+  const due = eligible(queue).filter(isDue);
+  const ordered = inTurn(
+    seen,
+    due.map(({ node }) => node),
+    queue,
+  );
+  const ranked = context.controlPlane === undefined ? ordered : oneControlPlaneNode(ordered, (node) => node, context.admit);
+  const hasRoom = createRoomCheck(tracks.values());
+  const picked: Track[] = [];
+  for (const node of context.admit?.(ranked) ?? ranked) {
+    const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
+    if (!hasRoom(track) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
+    if (picked.push(track) >= queue.room) break;
+  }
+  return { picked };
+}
+
+function staging(queue: Queue, seen: Observation) {
+  const { picked, waits, ask } = stageFirst(seen.context, {
+    picked: queue.picked,
+    candidates: queue.again.length > 0 ? [] : eligible(queue),
+    inOrder: (nodes) => inTurn(seen, nodes, queue),
+    places: queue.places,
+    blocker: queue.halt,
+  });
+  const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);
+  const skipped = waits.size === 0 ? queue.skipped : new Map([...queue.skipped, ...waits]);
+  return { picked, staging: waits, toStage: ask.map(nameOf), skipped, blocker };
+}
+
+function jobs(queue: Queue, { context }: Observation) {
+  const { nodes, picked, room, late, halt, skipped } = queue;
+  const found = closeForJobs(context, queue.turns, { candidates: nodes, chosen: picked, room, late, blocker: halt });
+  return {
+    picked: found.picked.filter(({ name }) => !late.has(name)),
+    skipped: found.skipped.size === 0 ? skipped : new Map([...skipped, ...found.skipped, ...queue.staging]),
+    blocker: found.blocker ?? queue.blocker,
+    stored: { ...queue.stored, closed: found.closed },
+  };
+}
+
+/** The control plane nodes that wait for another one, which may be the one that is picked or closed now. */
+function controlPlanePeers(queue: Queue, seen: Observation, given: StartContext) {
+  if (given.controlPlane === undefined) return {};
+  const quorum = quorumOf(queue, seen, given);
+  const peers = queue.nodes.filter(({ node }) => !given.isBlocked?.(node) && isControlPlaneNode(node));
+  const next = [...queue.picked, ...(queue.stored.closed ?? [])].map(({ name }) => name);
+  const first = next.find((name) => peers.some((each) => each.name === name));
+  const gate: NodeGate = (node) =>
+    nameOf(node) === first ? undefined : (quorum(node) ?? (first === undefined ? undefined : goesFirst(first)));
+  return { skipped: new Map([...sift({ nodes: peers, skipped: none }, gate).skipped, ...queue.skipped]) };
+}

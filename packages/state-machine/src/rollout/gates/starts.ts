@@ -1,0 +1,121 @@
+import { indexPods } from '../../drain/disruptions.js';
+import { nameOf } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import { isByPerson } from '../observe/nodes.js';
+import { type Observation, observe } from '../observe/observe.js';
+import { brokenBefore, workloadsOf } from '../observe/workloads.js';
+import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from '../record/progress.js';
+import type { BlockerOfPolicy, RolloutNode, StartContext, StartInput, Starts } from '../types.js';
+import { decideCalls } from './calls/calls.js';
+import { closingTimes } from './closing.js';
+import { policyBlocker } from './gates.js';
+import { nextNodes } from './next-nodes.js';
+import { isLeftBehind } from './order.js';
+import { firstVerdict, missingCanaries, proofBlocker } from './policy.js';
+import { graceOn, windowWarnings } from './window.js';
+
+export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
+  // Under the default policy, most calls need no index.
+  let nodes: ReadonlyMap<string, RolloutNode> | undefined;
+  return {
+    ...input,
+    policy: input.rules.policy,
+    time: Date.parse(input.now),
+    nodeNamed: (name) => (nodes ??= new Map(input.nodes.map((each) => [each.name, each]))).get(name),
+    podsOn,
+  };
+}
+
+const isDone = ({ state }: RolloutNode): boolean => state === 'done';
+
+/**
+ * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and when to ask again. Every driver and the
+ * forecast decide through it. The limit and its slots are the caller's.
+ */
+export function decideStarts(given: StartContext): Starts {
+  const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), calls: [], soaking: [], requeueAt: undefined };
+  if (given.progress === undefined && given.nodes.every(isDone)) return { ...nothing, reliesOn: [], progress: undefined };
+  const seen = observe(given);
+  const { context, progress: observed, verdicts } = seen;
+  const reliesOn = judgedNodes(given);
+  const waiting = context.nodes.filter(({ state }) => state === 'waiting');
+  const free = given.freeSlots - slotsOfVerdicts(given, seen);
+  const byPolicy = waiting.length > 0 ? policyBlocker(seen) : lastWaveBlocker(seen);
+  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstVerdict(seen) : undefined);
+
+  const next = nextNodes(given, seen, blocker, free);
+  const { again, picked, skipped } = next;
+  const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
+  if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
+    return { ...nothing, reliesOn, progress: undefined };
+
+  const started = picked.filter(({ name }) => start.includes(name));
+  const progress = recordStarts(
+    seen,
+    { ...observed, ...stored, ...next.stored, lateSince: next.lateSince(started.length) },
+    started,
+    blocker?.code === 'PODS_NOT_READY',
+  );
+  const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
+  const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
+  const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
+  return {
+    ...{ start, skipped, verdicts, calls, soaking, requeueAt, progress },
+    reliesOn: withControlPlane(given, reliesOn, start),
+    blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
+    toStage: next.toStage,
+    warnings: windowWarnings(context, observed),
+  };
+}
+
+/** The updated nodes whose health is looked at. */
+function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext): readonly string[] {
+  const { tracked = [], running, canaries, lastWave, hooks = [] } = progress;
+  const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
+  return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter((name) => nodeNamed(name)?.state === 'done');
+}
+
+/** A plan that is made again from live objects may start a control plane node although this one does not. */
+function withControlPlane({ controlPlane, nodeNamed }: StartContext, judged: readonly string[], start: readonly string[]) {
+  const names = [...(controlPlane?.keys() ?? [])];
+  const mayStart = (name: string): boolean =>
+    start.includes(name) || (judged.length + start.length > 0 && nodeNamed(name)?.state === 'waiting');
+  return names.some(mayStart) ? [...new Set([...judged, ...names])] : judged;
+}
+
+/** While updates run there is nothing to prove yet. */
+const lastWaveBlocker = (seen: Observation): BlockerOfPolicy | undefined =>
+  seen.context.nodes.every((each) => isDone(each) || seen.verdicts.has(nameOf(each.node))) ? proofBlocker(seen) : undefined;
+
+/** Slots that verdicts keep, apart from those that the caller has counted. */
+function slotsOfVerdicts({ nodeNamed, missingCount = 0 }: StartContext, { verdicts }: Observation): number {
+  const found = [...verdicts.keys()].map(nodeNamed);
+  const missing = found.filter((each) => each === undefined).length;
+  return found.filter((each) => each !== undefined && each.isWorking).length + Math.max(0, missing - missingCount);
+}
+
+function recordStarts(seen: Observation, progress: RolloutProgress, picked: readonly Track[], arePodsMissed: boolean): RolloutProgress {
+  const { context, tracks } = seen;
+  const { rules, policy, podsOn, pods = [], now } = context;
+  const start = picked.map(({ name }) => name);
+  const begun = start.map((name) => ({ name, since: now, grace: graceOn(context, context.nodeNamed(name)!)?.time }));
+  // Sorted, so that the order of a list from the server causes no write.
+  const running = [...progress.running, ...begun].sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (start.length === 0) return { ...progress, running };
+  const ours = start.filter((name) => !isByPerson(context.nodeNamed(name)!));
+  const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...ours];
+  const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
+  const isWaitedFor = policy.waitForPods === true;
+  const old = context.nodes.filter(({ state, node }) => state === 'waiting' && !isLeftBehind(seen, node)).map(({ node }) => nameOf(node));
+  return {
+    ...progress,
+    running,
+    canaries,
+    // Without waves, one finished node is kept to recognise a new rollout by.
+    lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
+    ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),
+    unseenSince: undefined,
+    broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, old, start, progress.broken) : undefined,
+    ...packTracks([...kept, ...picked]),
+  };
+}

@@ -1,0 +1,136 @@
+import type { Pod } from '@gardener-inplace/api';
+import { durationText } from '@gardener-inplace/api/helpers';
+import { isCritical } from '../../drain/critical-pods.js';
+import { graceOf, usualGraceMilliseconds } from '../../drain/grace.js';
+import { staysBecause } from '../../drain/pods.js';
+import { blocked } from '../../objects/blocker.js';
+import { lazy, listed, nameOf, podName } from '../../objects/helpers.js';
+import { minute, timeoutOf } from '../../objects/time.js';
+import { millisecondsOf } from '../../policy/policy.js';
+import { isAlwaysOpen, longestWindow, nextOpening, openSince, windowBlocker, windowTime } from '../../policy/windows.js';
+import { drainTimeoutOf } from '../observe/nodes.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { BlockerOfPolicy, RolloutNode, StartContext, WindowWarning } from '../types.js';
+import { estimateOf } from './policy.js';
+
+// The pool's gate (`outsideWindow`) allows for the time that any node takes. This one adds the grace periods of each node's pods.
+
+type Context = Pick<StartContext, 'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn' | 'isBlocked'>;
+type Subject = Pick<RolloutNode, 'node' | 'settings'>;
+
+/** For this long after a window has opened, a node that fits no window may start. */
+const openingMilliseconds = 15 * minute;
+/** A window with less to spare could be missed every time. */
+const spareMilliseconds = minute;
+
+/** How long the pods of a node may take to stop, and the slowest of them. Undefined without windows, or if no pod is slower than usual. */
+export function graceOn({ rules: { policy }, podsOn, time }: Context, each: Subject): { time: number; pod: Pod } | undefined {
+  if (isAlwaysOpen(policy)) return undefined;
+  const timeFor = (pod: Pod): number => Math.min(graceOf(pod), (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time);
+  const slow = podsOn(nameOf(each.node))
+    .filter((pod) => timeFor(pod) > usualGraceMilliseconds && staysBecause(pod) === undefined)
+    .sort((a, b) => timeFor(b) - timeFor(a));
+  if (slow.length === 0) return undefined;
+  // Critical pods begin to stop once the others are gone.
+  const inTurn = [slow.find((pod) => !isCritical(pod)), slow.find(isCritical)].reduce((sum, pod) => sum + (pod ? timeFor(pod) : 0), 0);
+  const timeout = timeoutOf(drainTimeoutOf(each), policy.drainTimeoutMilliseconds ?? millisecondsOf(policy, 'drainTimeout'));
+  return timeout > 0 ? { time: Math.min(inTurn, timeout), pod: slow[0]! } : undefined;
+}
+
+const graceText = (pod: Pod): string => `pod ${podName(pod)} has a grace period of ${durationText(graceOf(pod))}`;
+
+/** Judges single nodes against the windows. Nodes with the same grace period share one look at the calendar. */
+function judgeWindows(context: Context, progress: RolloutProgress) {
+  const estimate = lazy(() => estimateOf(context, progress));
+  const longest = lazy(() => longestWindow(context));
+  const opened = lazy(() => openSince(context));
+  const next = lazy(() => nextOpening(context, estimate()));
+  const known = new Map<number, ReturnType<typeof windowBlocker> | 'never'>();
+  const fit = (grace: number) => {
+    if (!known.has(grace)) {
+      const found = estimate() + grace + spareMilliseconds > longest() ? 'never' : windowBlocker(context, estimate() + grace);
+      known.set(grace, found !== 'never' && found?.code === 'WINDOW_TOO_SHORT' ? 'never' : found);
+    }
+    return known.get(grace);
+  };
+  return {
+    fitsNone(each: Subject): boolean {
+      const grace = graceOn(context, each);
+      return grace !== undefined && fit(grace.time) === 'never';
+    },
+    /** @param isDue whether a node that fits no window may start although this one has been open for a while */
+    blockerOf(each: Subject, isDue: (openedAt: number) => boolean): BlockerOfPolicy | undefined {
+      const grace = graceOn(context, each);
+      const found = grace && fit(grace.time);
+      if (grace === undefined || found === undefined) return undefined;
+      const at = opened();
+      if (found === 'never' && at !== undefined && (context.time < at + openingMilliseconds || isDue(at))) return undefined;
+      const until = found === 'never' ? next() : found.until;
+      const needs = `${graceText(grace.pod)}, so node ${nameOf(each.node)} may take ${durationText(estimate() + grace.time)}`;
+      const cause = `${needs}, ${found === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;
+      const when = found === 'never' ? 'it starts when the next one opens,' : 'it can start';
+      return blocked('WINDOW_CLOSED', cause, { help: until && `${when} at ${windowTime(context, Date.parse(until))}`, until });
+    },
+  };
+}
+
+/** Whether the window no longer allows a node to begin that got its slot at `since`, or that has kept it. */
+export const missesWindow = (context: Context, progress: RolloutProgress, each: Subject, since = ''): boolean =>
+  judgeWindows(context, progress).blockerOf(each, () => context.time < Date.parse(since) + openingMilliseconds) !== undefined;
+
+const wasTurnedAway =
+  ({ lateSince = '' }: RolloutProgress) =>
+  (openedAt: number): boolean =>
+    Date.parse(lateSince) < openedAt;
+
+/** Why the grace periods of its pods keep a waiting node from starting now. */
+export const windowWait = (context: Context, progress: RolloutProgress, each: Subject): BlockerOfPolicy | undefined =>
+  judgeWindows(context, progress).blockerOf(each, wasTurnedAway(progress));
+
+/**
+ * Which of the nodes the windows let start now. One that fits no window goes first when a window opens. The pool may be busy at every
+ * opening, so once it has been turned away from a free slot (`lateSince`), it takes the first free slot of a later window.
+ */
+export function windowTurns(context: Context, progress: RolloutProgress, nodes: readonly RolloutNode[]) {
+  const { fitsNone, blockerOf } = judgeWindows(context, progress);
+  const isDue = wasTurnedAway(progress);
+  const refused = new Map(nodes.flatMap((each) => [blockerOf(each, isDue) ?? []].flat().map((blocker) => [each, blocker] as const)));
+  const tooLong = nodes.filter(fitsNone);
+  const startable = nodes.filter(({ node }) => !context.isBlocked?.(node));
+  const waits = startable.flatMap((each) => refused.get(each) ?? []);
+  const passed = nodes.filter((each) => !refused.has(each));
+  const opening = tooLong.filter((each) => !refused.has(each));
+  return {
+    passed,
+    /** A node with marked jobs may get its turn without having passed, but not ahead of these. */
+    first: new Set((opening.length > 0 ? opening : passed).map(({ node }) => node)),
+    skipped: new Map([...refused].map(([{ node }, blocker]) => [nameOf(node), blocker])),
+    /** The shortest wait, if every node that could start has one. */
+    blocker: waits.length < startable.length ? undefined : waits.sort((a, b) => Date.parse(a.until ?? '') - Date.parse(b.until ?? ''))[0],
+    /** The value to store, given how many nodes could start and how many do. */
+    lateSince(room: number, started: number): string | undefined {
+      if (started > 0 || tooLong.length === 0) return undefined;
+      const isTurnedAway = room > 0 && tooLong.some((each) => !context.isBlocked?.(each.node) && refused.has(each));
+      return progress.lateSince ?? (isTurnedAway ? context.now : undefined);
+    },
+  };
+}
+
+/** One warning for all nodes that fit no window, until their drain is over. */
+export function windowWarnings(context: StartContext, progress: RolloutProgress): readonly WindowWarning[] {
+  const { fitsNone } = judgeWindows(context, progress);
+  const nodes = context.nodes
+    .filter((each) => (each.state === 'waiting' || each.isUntouched === true) && fitsNone(each))
+    .sort((a, b) => (nameOf(a.node) < nameOf(b.node) ? -1 : 1));
+  if (nodes[0] === undefined) return [];
+  const names = nodes.map(({ node }) => nameOf(node));
+  const outcome = `${names.length === 1 ? 'it' : 'each'} starts when one opens, and may still be away when it closes`;
+  return [
+    {
+      code: 'FITS_NO_WINDOW',
+      detail: `no window is long enough for ${listed(names, 3)} (${graceText(graceOn(context, nodes[0])!.pod)}), so ${outcome}`,
+      help: 'widen the window, or lower the grace period or the drain timeout',
+      nodes: names,
+    },
+  ];
+}

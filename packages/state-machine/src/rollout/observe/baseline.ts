@@ -1,0 +1,123 @@
+import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import { staysBecause } from '../../drain/pods.js';
+import { problemConditionsOf, removalTaints } from '../../node/taints.js';
+import { isReady, own, podName } from '../../objects/helpers.js';
+import type { Rules } from '../../policy/rules.js';
+import type { Baseline } from '../record/progress.js';
+import type { RolloutNode } from '../types.js';
+import { isOfDaemonSet, lastingNameOf } from './pods.js';
+
+/** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
+const maximumCharacters = 4000;
+
+/** The first items that fit. */
+export function bounded<T>(items: readonly T[], room = maximumCharacters): readonly T[] {
+  let used = 0;
+  return items.filter((item) => (used += JSON.stringify(item).length) <= room);
+}
+
+/** Extended resources have a domain other than Kubernetes' own. CPU, memory and storage shrink whenever more is reserved. */
+const isDevice = (name: string): boolean => name.startsWith('hugepages-') || (name.includes('/') && !/(^|\.)kubernetes\.io\//.test(name));
+
+const isLess = (amount: string, than: string): boolean => {
+  const order = compareQuantities(amount, than);
+  return !order.ok || order.value < 0;
+};
+
+/** Accelerators first, in case a plugin offers more kinds than a baseline holds. */
+export const devicesOf = ({ status }: Node): readonly (readonly [name: string, amount: string])[] =>
+  Object.entries(status?.allocatable ?? {})
+    .filter(([name, amount]) => isDevice(name) && !isLess(amount, '1'))
+    .map(([name, amount]) => [name, String(amount)] as const)
+    .sort(([a], [b]) => Number(/gpu|hugepages/.test(b)) - Number(/gpu|hugepages/.test(a)) || (a < b ? -1 : 1));
+
+/** A cordon, a closing and a scale-down are decisions, not effects of an update. */
+const decided: readonly string[] = ['node.kubernetes.io/unschedulable', marks.closed, ...removalTaints];
+
+const hardTaints = ({ spec }: Node): readonly Taint[] =>
+  (spec?.taints ?? []).filter(({ key, effect }) => (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key));
+
+const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;
+
+const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTrue: boolean])[] =>
+  (status?.conditions ?? [])
+    .filter(({ type, status: is }) => !['Ready', 'InPlaceUpdate', 'Terminating'].includes(type) && (is === 'True' || is === 'False'))
+    .map(({ type, status: is }) => [type, is === 'True'] as const)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+
+const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.status?.phase !== 'Succeeded';
+
+/** Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only after a backoff. */
+const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
+  pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
+
+export const baselineOf = (node: Node, pods: readonly Pod[], { isCompared }: Rules): Baseline => ({
+  ...(isCompared && {
+    node: {
+      devices: Object.fromEntries(bounded(devicesOf(node))),
+      taints: bounded(hardTaints(node).map(taintName).sort()),
+      conditions: Object.fromEntries(bounded(conditionsOf(node))),
+    },
+  }),
+  unready: bounded([...new Set(unreadyDaemons(pods).map(lastingNameOf))].sort()),
+});
+
+/** By convention a condition reports a problem when it is true. These report that something works. */
+const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$/.test(type);
+/** Monitors may add a condition only when there is trouble. A condition that is new counts if its name says so. */
+const namesProblem = (type: string): boolean =>
+  /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
+
+/** Whether a condition reports trouble, judged without a baseline. */
+export const isTrouble = (type: string, status: string | undefined, problems: readonly string[]): boolean =>
+  problems.includes(type) ? status !== 'False' : reportsHealth(type) ? status === 'False' : status === 'True' && namesProblem(type);
+
+function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined, problems: readonly string[] = []): boolean {
+  if (problems.includes(type)) return isTrue && wasTrue !== true;
+  if (reportsHealth(type)) return wasTrue === true && !isTrue;
+  return isTrue && (wasTrue === undefined ? namesProblem(type) : !wasTrue);
+}
+
+/** machine-controller-manager notes on a node which taints its pool asks for. */
+function taintsOfPool({ metadata }: Node): unknown {
+  try {
+    const text = metadata?.annotations?.['node.machine.sapcloud.io/last-applied-anno-labels-taints'] ?? '{}';
+    return (JSON.parse(text) as Node).spec?.taints;
+  } catch {
+    return undefined;
+  }
+}
+
+const keysOf = (taints: unknown): readonly unknown[] =>
+  Array.isArray(taints) ? taints.map((taint: Partial<Taint> | null) => taint?.key) : [];
+
+export const notReady = 'the node is not ready';
+
+/** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
+export function differences(
+  { node: before, unready }: Baseline,
+  { node, settings }: RolloutNode,
+  pods: readonly Pod[],
+  { isCompared, mayChange }: Rules,
+): readonly string[] {
+  if (before === undefined || !isCompared) return [];
+  if (!isReady(node)) return [notReady];
+  const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
+  const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));
+  const wanted = newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
+  const problemConditions = problemConditionsOf(settings.problemConditions);
+  return [
+    ...Object.entries(before.devices)
+      .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
+      .map(([name, amount]) => `allocatable ${name} fell from ${amount} to ${amountOf(name)}`),
+    ...conditionsOf(node)
+      .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
+      .map(([type, isTrue]) => `condition ${type} is ${isTrue}`),
+    ...newTaints.filter(({ key }) => !wanted.includes(key)).map((taint) => `taint ${taintName(taint)} is new`),
+    ...unreadyDaemons(pods)
+      .filter((pod) => !unready.includes(lastingNameOf(pod)) && !mayChange(lastingNameOf(pod)))
+      .map(
+        (pod) => `${isStatic(pod) ? `static pod ${podName(pod)}` : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`} is not ready`,
+      ),
+  ];
+}

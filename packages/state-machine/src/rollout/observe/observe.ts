@@ -1,0 +1,111 @@
+import { marks } from '@gardener-inplace/api';
+import { nameOf } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import { noProgress, packTracks, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
+import { isLeftOut } from '../record/set-aside.js';
+import type { RolloutNode, StartContext } from '../types.js';
+import { nodeInState } from './nodes.js';
+import { observeCanaries } from './soak.js';
+import { judgedPods, type Tracking, trackNodes } from './tracks.js';
+import { type RecoveryProblem, recoveryProblem } from './workloads.js';
+
+/** What the objects prove about a rollout. */
+export interface Observation extends Tracking {
+  /** With every node that has a verdict as `updating` or `failed`, even if it no longer exists. */
+  readonly context: StartContext;
+  readonly progress: RolloutProgress;
+  /** Why the last wave has not recovered, with `waitForPods`. */
+  readonly recovery: RecoveryProblem | undefined;
+}
+
+const measuredNodes = 5;
+/** Also the largest wave with `waitForPods`. */
+export const rememberedNodes = 100;
+
+/** Brings the stored progress up to date with what the nodes show. */
+export function observe(given: StartContext): Observation {
+  const { progress: stored = noProgress, rules, policy, now } = given;
+  const isNew = given.isNewRollout === true || wasChangedAgain(given, stored);
+  const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
+  // The pods that the last version took down are still missed, and excuse nothing.
+  const { broken, workloads, workloadFacts, unseenSince: since } = stored;
+  const base = {
+    ...(isNew ? { ...noProgress, broken, workloads, workloadFacts, unseenSince: since } : stored),
+    durations,
+    netDurations,
+    expected: rules.expected,
+  };
+  const tracking = trackNodes(given, base, isNew ? withoutVerdicts(given, stored) : tracksOf(stored));
+  const context = withVerdicts(given, tracking, base.zone);
+  const progress = observeCanaries(context, observeNodes(context, base), tracking);
+
+  const wave = policy.waitForPods === true ? progress.lastWave : [];
+  const isKept = ({ name, state }: Track): boolean => state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
+  const tracks = new Map([...tracking.tracks].filter(([, track]) => isKept(track)));
+  const isWaveOver = policy.waitForPods === true && !context.nodes.some(({ state }) => state === 'updating');
+  const onWave = () =>
+    wave.filter((name) => !given.setAside?.has(name)).flatMap((name) => judgedPods(context, progress, name, tracks.get(name)));
+  const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
+  // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
+  const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
+  return { ...tracking, tracks, context, recovery, progress: { ...progress, unseenSince, ...packTracks([...tracks.values()]) } };
+}
+
+/** A node that had finished needs an update again, so the pool was changed once more. */
+const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, running }: RolloutProgress): boolean =>
+  [...lastWave, ...canaries].some((name) => nodeNamed(name)?.state === 'waiting' && !running.some((each) => each.name === name));
+
+/** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
+const withoutVerdicts = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
+  tracksOf(progress).flatMap((track) => {
+    const found = nodeNamed(track.name);
+    // No version brings back the vote of a lost control plane node.
+    if (found === undefined && track.isControlPlane === true) return track;
+    const uid = found?.node.metadata?.uid ?? '';
+    return found === undefined ? [] : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
+  });
+
+function withVerdicts(context: StartContext, { tracks, verdicts }: Tracking, zone: string | undefined): StartContext {
+  if (verdicts.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
+  const changed = new Map<string, RolloutNode>();
+  for (const name of context.setAside?.keys() ?? []) {
+    const found = context.nodeNamed(name);
+    const isOpen = found?.state !== 'done' || (tracks.get(name)?.state ?? 'back') !== 'back';
+    if (found !== undefined && isOpen && isLeftOut(context.setAside, name))
+      changed.set(name, nodeInState(found.node, 'waiting', found.selection));
+  }
+  for (const [name, { isFailed }] of verdicts) {
+    const found = context.nodeNamed(name);
+    const node = found?.node ?? { metadata: { name, labels: { [marks.zone]: zone ?? '' } } };
+    changed.set(name, nodeInState(node, isFailed ? 'failed' : 'updating', found?.selection));
+  }
+  const nodes = [...context.nodes.filter(({ node }) => !changed.has(nameOf(node))), ...changed.values()];
+  return { ...context, nodes, nodeNamed: (name) => changed.get(name) ?? context.nodeNamed(name) };
+}
+
+function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress: RolloutProgress): RolloutProgress {
+  const started = new Map(progress.running.map((each) => [each.name, each]));
+  const running = nodes
+    .filter(({ state }) => state === 'updating' || state === 'failed')
+    .map(({ node, state }) => (state === 'updating' ? started.get(nameOf(node)) : undefined) ?? { name: nameOf(node) });
+  const finished = progress.running.flatMap(({ name, since = '', grace = 0 }) => {
+    const found = nodeNamed(name);
+    if (found?.state !== 'done') return [];
+    const ended = Math.min(time, Date.parse(found.endedAt ?? '') || time);
+    return [{ name, ended, grace, duration: ended - Date.parse(since) }];
+  });
+  if (finished.length === 0) return { ...progress, running };
+  const measured = finished.filter(({ duration }) => duration > 0).sort((a, b) => a.duration - b.duration);
+  const durations = [...progress.durations, ...measured.map(({ duration }) => duration)].slice(-measuredNodes);
+  // The pods may have used only a part of their grace period, so the rest is not taken to be faster than expected.
+  const net = measured.map(({ duration, grace }) => Math.max(duration - grace, Math.min(duration, rules.expected)));
+  const netDurations = [...(progress.netDurations ?? progress.durations), ...net].slice(-measuredNodes);
+  return {
+    ...progress,
+    running,
+    lastWave: [...new Set([...progress.lastWave, ...finished.map(({ name }) => name)])].slice(-rememberedNodes),
+    lastEndedAt: timestamp(Math.max(Date.parse(progress.lastEndedAt ?? '') || 0, ...finished.map(({ ended }) => ended))),
+    durations,
+    netDurations: netDurations.join() === durations.join() ? undefined : netDurations,
+  };
+}

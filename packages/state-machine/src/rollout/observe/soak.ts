@@ -1,0 +1,116 @@
+import { nameOf } from '../../objects/helpers.js';
+import { minute, timestamp } from '../../objects/time.js';
+import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
+import { hasSoaked, type RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { automatic } from './nodes.js';
+import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
+import { canaryOf, judgedPods, type Tracking } from './tracks.js';
+import { probesAfter } from './verdicts.js';
+
+const longestCause = 500;
+/** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
+const longestGap = 5 * minute;
+
+/** Brings the canaries and their soak up to date. */
+export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
+  const { rules, nodeNamed, time, now } = context;
+  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
+  const serves = (name: string): boolean =>
+    tracking.tracks.has(name) &&
+    !context.setAside?.has(name) &&
+    nodeNamed(name)?.state !== 'waiting' &&
+    nodeNamed(name)?.selection !== 'by-person';
+  const kept = progress.canaries.filter(serves);
+  if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
+  const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
+  const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
+  const problem = unhealthyCanary(context, { ...progress, canaries }, tracking);
+  if (!areBack || problem !== undefined) {
+    const left = progress.canaries.find((name) => !canaries.includes(name));
+    const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
+    const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
+    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, checkedAt: undefined, restartedBy };
+  }
+  const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
+  const followed = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
+  const probes = canaryProbes(context, followed, tracking);
+  const soaking = { ...followed, ...followChecks(context, followed, probes) };
+  const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, tracking) === undefined;
+  return isOver && firstUnpassed(probes) === undefined ? { ...soaking, soakedAt: now } : soaking;
+}
+
+/** The checks of the canaries that are back. They go on for as long as the rollout does. */
+export const canaryProbes = (context: StartContext, { canaries }: RolloutProgress, { tracks }: Tracking): readonly Probe[] =>
+  canaries.flatMap((name) =>
+    context.nodeNamed(name)?.state === 'done' && tracks.has(name) ? probesAfter(context, tracks.get(name)!) : [],
+  );
+
+function followChecks(
+  { time, now }: StartContext,
+  { soakingSince = now, checkedAt = soakingSince }: RolloutProgress,
+  probes: readonly Probe[],
+) {
+  if (probes.length === 0) return { checkedAt: undefined };
+  const gap = time - Math.max(Date.parse(checkedAt), Date.parse(soakingSince));
+  if (gap > longestGap)
+    return { soakingSince: now, soakedAt: undefined, checkedAt: now, restartedBy: 'its checks were not made for 5 minutes' };
+  return gap >= minute && firstUnpassed(probes) === undefined ? { checkedAt: now } : {};
+}
+
+/** Whether the policy asks for more canaries, and a node is left that could be one. */
+export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: readonly string[]): boolean =>
+  canaries.length < rules.canary && automatic(nodes).some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
+
+/** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
+export function startingDaemon(context: StartContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {
+  const compared = progress.canaries.filter((name) => tracks.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
+  const pod = compared
+    .filter((name) => context.nodeNamed(name)?.state === 'done')
+    .flatMap((name) => judgedPods(context, progress, name, tracks.get(name)))
+    .find((each) => isOfDaemonSet(each) && isActive(each) && isUnready(each));
+  return pod && `on canary ${pod.spec?.nodeName}, ${problemOf(pod)}`;
+}
+
+/**
+ * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
+ * outside the soak counts from now.
+ */
+function followTroubles(context: StartContext, progress: RolloutProgress, { tracks }: Tracking) {
+  const { time, now } = context;
+  const { canaries, soakingSince = now, traces: before } = progress;
+  const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
+  const found = canaries.map((name) => ({ name, ...troublesOf(canaryOf(context, progress, tracks.get(name)!)) }));
+  const [missed] = found
+    .flatMap(({ name, outage, others }, index) => {
+      const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
+      const unknown = [...(outage.time === readyAt ? [] : [outage]), ...others.filter((each) => each.time > latest)];
+      const dated = [
+        ...[outage, ...others].filter(isWithin),
+        ...unknown.filter((each) => !isWithin(each)).map((each) => ({ ...each, time })),
+      ];
+      return dated.map((each) => ({ time: each.time, cause: `on ${name}, ${each.cause}` }));
+    })
+    .sort((a, b) => b.time - a.time);
+  const traces = found.map(({ outage, others }, index) => [
+    outage.time,
+    Math.max(before?.[index]?.[1] ?? 0, ...others.map((each) => each.time)),
+  ]);
+  if (missed === undefined) return { soakingSince, traces };
+  return { soakingSince: timestamp(missed.time), traces, soakedAt: undefined, restartedBy: missed.cause.slice(0, longestCause) };
+}
+
+/** Names the first updated canary that is not healthy, and why. */
+export function unhealthyCanary(context: StartContext, progress: RolloutProgress, { tracks, verdicts }: Tracking): string | undefined {
+  for (const name of progress.canaries) {
+    const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
+    if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
+    if (found?.state !== 'done' || track === undefined) continue;
+    const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
+    const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
+    const problem =
+      canaryProblem(canaryOf(context, progress, track), context.time) ?? cordon ?? (failed && `it fails ${failureText(failed)}`);
+    if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
+  }
+  return undefined;
+}

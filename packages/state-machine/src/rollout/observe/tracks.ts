@@ -1,0 +1,178 @@
+import type { Pod } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { isReady, nameOf } from '../../objects/helpers.js';
+import { hasSoaked, type RolloutProgress, type Track } from '../record/progress.js';
+import type { RolloutNode, StartContext, Verdict } from '../types.js';
+import { baselineOf, differences, notReady } from './baseline.js';
+import { type Canary, canaryProblem, isActive, isBroken, lastingNameOf } from './pods.js';
+import { checkedBack, heldBack, type Outcome, probesAfter, verdictAt } from './verdicts.js';
+
+/** What the tracks may take of the 256 KiB that an object's annotations have. That is about 400 nodes. */
+const maximumCharacters = 60_000;
+/** Updated nodes that are not ready are tracked too, but an outage must not fill the record. */
+const maximumDown = 100;
+
+export interface Tracking {
+  readonly tracks: ReadonlyMap<string, Track>;
+  readonly verdicts: ReadonlyMap<string, Verdict>;
+}
+
+const uidOf = ({ node }: RolloutNode): string => node.metadata?.uid ?? '';
+const roleOf = ({ node }: RolloutNode) => ({ isControlPlane: isControlPlaneNode(node) });
+
+/** Follows each node from its slot until it is back and no worse than before. */
+export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[]): Tracking {
+  const tracks = new Map<string, Track>();
+  const verdicts = new Map<string, Verdict>();
+  for (const before of [...stored, ...adopt(context, progress, stored)]) {
+    const [track, verdict] = follow(context, progress, before);
+    if (track !== undefined) tracks.set(track.name, track);
+    if (verdict !== undefined) verdicts.set(before.name, verdict);
+  }
+  return { tracks, verdicts };
+}
+
+/** The track of a node that gets its slot. One that is still worse from an earlier update keeps the baseline from before that. */
+export function newTrack({ podsOn, rules, now }: StartContext, found: RolloutNode, earlier?: Track): Track {
+  const name = nameOf(found.node);
+  const baseline = earlier?.baseline ?? baselineOf(found.node, podsOn(name), rules);
+  return { name, uid: uidOf(found), startedAt: now, state: 'updating', baseline, ...roleOf(found) };
+}
+
+/** Returns a function that says whether one more track fits into the record, and counts it. */
+export function createRoomCheck(tracks: Iterable<Track>): (track: Track) => boolean {
+  const baselines = new Set<string>();
+  let used = 0;
+  const fits = ({ baseline, ...track }: Track): boolean => {
+    const text = JSON.stringify(baseline) ?? '';
+    used += JSON.stringify(track).length + (baselines.has(text) ? 0 : text.length);
+    baselines.add(text);
+    return used <= maximumCharacters;
+  };
+  for (const track of tracks) fits(track);
+  return fits;
+}
+
+/** Tracks for updates that something else started, or an earlier release, and for updated nodes that are no longer ready. */
+function adopt(context: StartContext, { canaries }: RolloutProgress, stored: readonly Track[]): readonly Track[] {
+  const known = new Set(stored.map(({ name }) => name));
+  const unknown = (nodes: readonly RolloutNode[]) => nodes.filter(({ node }) => !known.has(nameOf(node)) && known.add(nameOf(node)));
+  const trackOf = (found: RolloutNode, state: Track['state']): Track =>
+    found.isUntouched === true
+      ? newTrack(context, found)
+      : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state, ...roleOf(found) };
+  const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
+  const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
+  const down = context.nodes.filter(({ state, isOfThisRollout, node }) => state === 'done' && isOfThisRollout === true && !isReady(node));
+  const room = maximumDown - stored.filter(({ state }) => state === 'unhealthy' || state === 'lost-later').length;
+  const adopted = [
+    ...unknown(back).map((found) => trackOf(found, 'back')),
+    ...unknown(running).map((found) => trackOf(found, 'updating')),
+    ...unknown(down)
+      .slice(0, Math.max(0, room))
+      .map((found) => trackOf(found, 'unhealthy')),
+  ];
+  return adopted.length === 0 ? [] : adopted.filter(createRoomCheck(stored));
+}
+
+function follow(context: StartContext, progress: RolloutProgress, track: Track): Outcome {
+  const { name, state, hasFailed } = track;
+  const removal = context.removalOf?.(name, track.uid);
+  const isWell = state === 'back' || state === 'waiting' || (state === 'updating' && hasFailed !== true);
+  // What was held against a node counts again when its repair is declared over.
+  if (context.setAside?.get(name)?.as === 'repair') return [track];
+  if (context.setAside?.has(name) || removal === 'elsewhere' || (removal === 'intended' && isWell)) return [];
+  const found = context.nodeNamed(name);
+  if (found === undefined) return followAbsent(context, progress, track);
+  const isSuccessor = uidOf(found) !== track.uid || state === 'lost' || state === 'lost-later';
+  if (isSuccessor && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
+    return followAbsent(context, progress, track, found);
+  const present: Track = {
+    ...track,
+    ...roleOf(found),
+    uid: uidOf(found),
+    since: undefined,
+    hasFailed: found.state === 'failed',
+    hasFailedCheck: false,
+  };
+  const worse = worseIn(context, track, found);
+
+  if (found.state === 'waiting') {
+    if (found.isPending === true) return [{ ...present, state: 'updating' }];
+    return state === 'waiting' || worse.length > 0 ? [{ ...present, state: 'waiting' }] : [];
+  }
+  const isCompared = found.state === 'done' || found.isReturning === true;
+  if (isCompared && worse.length > 0) {
+    const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
+    return heldBack(context, track, present, `is worse than before its update: ${worse.slice(0, 3).join(', ')}${others}`);
+  }
+  if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
+  const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
+  if (unchecked !== undefined) return unchecked;
+  const isCanary = progress.canaries.includes(name);
+  const isUnhealthy = isCanary
+    ? canaryProblem(canaryOf(context, progress, track), context.time) !== undefined ||
+      probesAfter(context, track).some((probe) => probe.state === 'failed')
+    : !isReady(found.node);
+  return [{ ...present, state: isUnhealthy ? 'unhealthy' : 'back' }];
+}
+
+/** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
+function worseIn({ podsOn, rules, nodes, time }: StartContext, { name, state, baseline }: Track, found: RolloutNode): readonly string[] {
+  // Once the node has been well, a pod may be starting because its DaemonSet was changed.
+  const counts = (pod: Pod): boolean => (state !== 'back' && state !== 'unhealthy') || !isActive(pod) || isBroken(pod, time);
+  if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), rules);
+  const isDown = rules.isCompared && found.state === 'done' && !isReady(found.node);
+  return isDown && nodes.every(({ state }) => state !== 'waiting') ? [notReady] : [];
+}
+
+/** The tracked node does not exist. `successor` has its name, but nothing shows that it has the update. */
+function followAbsent(context: StartContext, progress: RolloutProgress, track: Track, successor?: RolloutNode): Outcome {
+  if (track.state === 'waiting' || (track.state === 'back' && !isMissed(context, progress, track, successor))) return [];
+  const state = track.state === 'updating' || track.state === 'lost' ? 'lost' : 'lost-later';
+  const since = track.since ?? context.now;
+  const deadline = state === 'lost' ? context.deadlineOf?.(track.startedAt, since) : undefined;
+  const end = track.hasFailed === true ? -Infinity : (deadline ?? Date.parse(since) + context.rules.recovery);
+  const when = state === 'lost' ? 'during its update' : 'after its update, and was not known to be healthy';
+  const cause = `disappeared ${when}${successor === undefined ? '' : ', and has registered again without proof of that update'}`;
+  const verdict = { ...verdictAt(context, 'NODE_LOST', cause, end), isAbsent: successor === undefined };
+  return [{ ...track, uid: successor === undefined ? track.uid : uidOf(successor), state, since, hasFailed: verdict.isFailed }, verdict];
+}
+
+/** Whether a node that was healthy when it was last seen counts as lost all the same. */
+function isMissed(
+  { removalOf, nodes, rules }: StartContext,
+  progress: RolloutProgress,
+  { name, uid }: Track,
+  successor?: RolloutNode,
+): boolean {
+  const removal = removalOf?.(name, uid);
+  if (removal === 'unexplained') return true;
+  if (!progress.canaries.includes(name) || hasSoaked(progress, rules) || (removal !== 'unseen' && successor === undefined)) return false;
+  // After a hibernation the pool has other nodes, and none of them needs the update.
+  const others = nodes.filter((each) => each !== successor);
+  return others.length === 0 || others.some(({ state }) => state !== 'done');
+}
+
+/** The pods on an updated node, without those that were broken before the update or that the policy lets change. */
+export function judgedPods({ podsOn, rules }: StartContext, { broken = [] }: RolloutProgress, name: string, track?: Track): readonly Pod[] {
+  const excused = new Set([...broken, ...(track?.baseline?.unready ?? [])]);
+  return podsOn(name).filter((pod) => !excused.has(lastingNameOf(pod)) && !rules.mayChange(lastingNameOf(pod)));
+}
+
+export const canaryOf = (context: StartContext, progress: RolloutProgress, track: Track): Canary => ({
+  node: context.nodeNamed(track.name)!.node,
+  pods: judgedPods(context, progress, track.name, track),
+  startedAt: Date.parse(track.startedAt),
+});
+
+export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck }: Verdict): Blocker<Verdict['code']> {
+  if (until !== undefined)
+    return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });
+  const intro =
+    code === 'NODE_WORSE'
+      ? `repair it, give the pool another version, ${isCheck ? 'change the check' : 'name the change under mayChange'} in the policy, or`
+      : 'to go on all the same,';
+  return blocked(code, `${name} ${cause}`, advice({ type: isAbsent === true ? 'give-up' : 'accept', node: name, intro }));
+}

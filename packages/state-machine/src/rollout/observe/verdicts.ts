@@ -1,0 +1,56 @@
+// Why a node that is back keeps its slot, and from when it counts as failed.
+import { minute, timestamp } from '../../objects/time.js';
+import { actionsAt } from '../../policy/actions.js';
+import { failureText, firstUnpassed, type Probe, probesOf } from '../gates/calls/checks.js';
+import { awaitedHook } from '../gates/calls/hooks.js';
+import type { Track } from '../record/progress.js';
+import type { StartContext, Verdict } from '../types.js';
+
+export type Outcome = readonly [track?: Track, verdict?: Verdict];
+
+/** Checks that have begun go on while the hooks learn that the node has failed by them, or has recovered. */
+const hookBeforeChecks = (context: StartContext, { name, state, hasFailedCheck }: Track): string | undefined =>
+  state === 'back' || state === 'unhealthy' || (state === 'worse' && hasFailedCheck === true) ? undefined : awaitedHook(context, name);
+
+/** The checks after a node. They begin once its hooks have run. */
+export const probesAfter = (context: StartContext, track: Track): readonly Probe[] =>
+  hookBeforeChecks(context, track) === undefined ? probesOf(context, 'after', track.name, track.startedAt) : [];
+
+/** Undefined once a node that is back has passed its checks. */
+export function checkedBack(context: StartContext, track: Track, present: Track): Outcome | undefined {
+  const probes = probesAfter(context, track);
+  const probe = firstUnpassed(probes);
+  const hook = actionsAt(context.policy.checks, 'after').length > 0 ? hookBeforeChecks(context, track) : undefined;
+  const cause = hook === undefined ? probe && `has not passed ${failureText(probe)}` : `is back, and its checks wait for ${hook}`;
+  if (cause === undefined) return undefined;
+  // It fails by an answer, and not because no program was running to ask.
+  const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
+  // Any other failure is over. The hooks have to learn that, because a check may wait for what they undo.
+  const from = track.hasFailed === true && track.hasFailedCheck !== true ? present : track;
+  const [held, verdict] = heldBack(context, from, present, cause, isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute);
+  return [
+    { ...held, hasFailedCheck: verdict.isFailed },
+    { ...verdict, isCheck: true },
+  ];
+}
+
+/** @param earliest the node does not begin to count as failed before this time */
+export function heldBack(
+  context: StartContext,
+  { state, hasFailed, since: stored }: Track,
+  present: Track,
+  cause: string,
+  earliest = 0,
+): Required<Outcome> {
+  const since = (state === 'worse' ? stored : undefined) ?? context.now;
+  // A failure is never taken back while the node is worse, so that readers and conductors with other timeouts agree.
+  const end =
+    present.hasFailed === true || (state === 'worse' && hasFailed === true)
+      ? -Infinity
+      : Math.max(earliest, Date.parse(since) + context.rules.recovery);
+  const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
+  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
+}
+
+export const verdictAt = ({ time }: StartContext, code: Verdict['code'], cause: string, end: number): Verdict =>
+  time >= end ? { code, cause, isFailed: true } : { code, cause, isFailed: false, until: timestamp(end) };

@@ -1,0 +1,81 @@
+import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
+import { poolNodeOf } from '../../node/pool-node.js';
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import type { RolloutProgress } from './progress.js';
+
+/** On the InPlacePool, the pool's Lease, or the MachineDeployments of an automatic pool: a node that is gone cannot carry it. */
+export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
+
+export const setAsideKinds = { gone: 'gone for good', repair: 'waiting for repair', accepted: 'accepted as it is' } as const;
+
+/** A person's decision that rollouts go on without a node. */
+export interface SetAside {
+  /** `gone` ends when another node of that name registers, and `accepted` with the node's next update. `repair` lasts until it is undone. */
+  readonly as: keyof typeof setAsideKinds;
+  /** Shown with the node, up to 200 characters. */
+  readonly reason?: string | undefined;
+}
+
+export interface StoredSetAside extends SetAside {
+  /** RFC 3339. */
+  readonly at: string;
+  /** The node, and for `accepted` the end of the update, that the decision is about. */
+  readonly uid?: string | undefined;
+  readonly updatedAt?: string | undefined;
+}
+
+export type SetAsideNodes = ReadonlyMap<string, SetAside & { readonly at?: string }>;
+
+const isStored = (value: unknown): value is StoredSetAside =>
+  isRecord(value) &&
+  Object.keys(setAsideKinds).some((kind) => kind === value['as']) &&
+  typeof value['at'] === 'string' &&
+  ['reason', 'uid', 'updatedAt'].every((key) => typeof (value[key] ?? '') === 'string');
+
+const damaged: StoredSetAside = { as: 'repair', at: 'an unknown time', reason: 'its entry is damaged' };
+
+/** A node whose entry cannot be read stays set aside: someone wanted it left alone. */
+export function readSetAside(metadata: ObjectMeta | undefined): readonly (readonly [name: string, entry: StoredSetAside])[] {
+  const text = metadata?.annotations?.[setAsideAnnotation];
+  if (text === undefined) return [];
+  try {
+    const parsed: unknown = JSON.parse(text);
+    return Object.entries(isRecord(parsed) ? parsed : {}).map(([name, entry]) => [name, isStored(entry) ? entry : damaged] as const);
+  } catch {
+    return [...text.matchAll(/"([\w.-]{1,253})": ?\{/g)].map(([, name = '']) => [name, damaged] as const);
+  }
+}
+
+/** The UID of the node with this name, or of the one that the rollout misses. */
+export const knownUid = (name: string, node: Node | undefined, progress: RolloutProgress | undefined): string | undefined =>
+  node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
+
+/** The decisions on these objects that still apply. */
+export function setAsideNodes(
+  holders: readonly (ObjectMeta | undefined)[],
+  nodes: readonly Node[],
+  progress: RolloutProgress | undefined,
+): ReadonlyMap<string, StoredSetAside> {
+  const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
+    if (as === 'repair') return true;
+    const node = nodes.find(({ metadata }) => metadata?.name === name);
+    if (as === 'gone') return (knownUid(name, node, progress) ?? uid) === uid;
+    if (node === undefined || node.metadata?.uid !== uid) return false;
+    const found = poolNodeOf(node);
+    return found.phase === 'Idle' && found.updatedAt === updatedAt;
+  };
+  return new Map(holders.flatMap(readSetAside).filter(applies));
+}
+
+/** Whether the node takes no slot, whatever its state. An accepted node is in service, so it counts if it goes down. */
+export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): boolean =>
+  (setAside?.get(name)?.as ?? 'accepted') !== 'accepted';
+
+export const setAsideText = ({ as, reason, at }: SetAside & { readonly at?: string }): string =>
+  `${setAsideKinds[as]}${at === undefined ? '' : ` since ${at}`}${reason ? ` (${reason})` : ''}`;
+
+export function setAsideBlocker(setAside: SetAsideNodes | undefined, name: string): Blocker<'SET_ASIDE'> | undefined {
+  const entry = setAside?.get(name);
+  const undo = advice({ type: 'undo-set-aside', node: name, intro: 'to end that,' });
+  return entry && blocked('SET_ASIDE', `set aside, ${setAsideText(entry)}`, undo);
+}

@@ -1,0 +1,126 @@
+import { causeOf } from '../../drain/budgets.js';
+import { lastingBlocker } from '../../drain/override.js';
+import { type DrainPlan, type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
+import { readyMarkSince } from '../../node/decode.js';
+import { holdBlocker } from '../../node/hold.js';
+import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
+import { listed, own, podName } from '../../objects/helpers.js';
+import { reasons } from '../../objects/reasons.js';
+import { timeoutOf, timestamp } from '../../objects/time.js';
+import { drainOf } from '../steps/drain.js';
+import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
+import type { RolloutContext, RolloutNode } from '../types.js';
+
+// What a node waits for at the steps that look the same under every orchestrator.
+
+/** The end of a wait, unless it has passed or is not known. */
+export function deadlineOf(since: string | undefined, milliseconds: number, now: string): string | undefined {
+  const end = Date.parse(since ?? '') + milliseconds;
+  return end > Date.parse(now) && end < Date.UTC(9999, 0) ? timestamp(end) : undefined;
+}
+
+/** What a node waits for from its ready mark until its agent succeeds. */
+export function updateReason(
+  { name, phase, marks: found }: Pick<RolloutNode, 'name' | 'phase' | 'marks'>,
+  timeoutMilliseconds: number,
+  now: string,
+): Blocker {
+  const { attempt, failureMessage, results, reason } = found;
+  const isReported = results.includes('failed') || reason === 'UpdateFailed';
+  if (phase === 'Failed') return failureReason(name, failureMessage ?? (isReported ? 'the node agent reported a failure' : undefined));
+  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
+  const cause =
+    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent';
+  return blocked('AGENT', cause, { until: deadlineOf(readyMarkSince(found), timeoutMilliseconds, now) });
+}
+
+/** The same where the driver knows the node's own timeout. */
+export const updateReasonIn = ({ policy, now }: RolloutContext, each: RolloutNode): Blocker =>
+  updateReason(each, timeoutOf(each.settings.updateTimeout, policy.updateTimeoutMilliseconds), now);
+
+/** A wait for a drain, with the drain's deadline unless it has an end of its own. */
+export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
+  const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  const until = blocker.until ?? deadlineOf(found.claim?.since ?? found.reasonSince, timeout, now);
+  return until === undefined ? blocker : { ...blocker, until };
+}
+
+export const failureReason = (name: string, message = 'the update did not finish in time'): Blocker =>
+  blocked('FAILED', message, retryAdvice(name));
+
+/** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
+export const waitReason = (blocker: Blocker): Blocker =>
+  blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST' ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
+
+/** What a node waits for while we drain it. What does not move is named before what does. */
+export function drainReason(rollout: UpdateContext, each: RolloutNode): Blocker {
+  if (isDrainedElsewhere(rollout, each)) return untilDrained(rollout, each, reasons.machineController);
+  const plan = drainOf(rollout, each);
+  if (plan === undefined) return blocked('SLOT', 'its slot is recorded next');
+  if (plan.isUnreachable)
+    return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
+      help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
+    });
+  if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
+  if (plan.isDrained && each.target === undefined)
+    return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new template next');
+  return plan.isDrained ? reasons.drained : untilDrained(rollout, each, podsReason(rollout, each, plan));
+}
+
+function podsReason(rollout: RolloutContext, each: RolloutNode, plan: DrainPlan): Blocker {
+  const stuck = rollout.disruptions.blockedOn(each.name).find(({ pod }) => !isLeftForLast(plan, pod));
+  if (stuck !== undefined && plan.force === undefined) {
+    const { blocker } = stuck;
+    const end = plan.asksUntil === undefined ? 'the drain deadline' : `${plan.asksUntil}, when the node is given back`;
+    return blocked(blocker.code, `${causeOf(blocker)}; retried until ${end}`, { help: blocker.help, until: plan.asksUntil });
+  }
+  const refused = plan.waiting.find(({ answer }) => answer !== undefined && answer !== 'accepted');
+  if (refused !== undefined) {
+    const uid = rollout.podsOn(each.name).find((pod) => podName(pod) === refused.pod)?.metadata?.uid ?? '';
+    const retry = refused.answer === 'throttled' ? deadlineOf(own(rollout.cluster.evictions, uid)?.retryAt, 0, rollout.now) : undefined;
+    return blocked(own(refusals, refused.answer!) ?? refusals.error, `pod ${refused.pod}: ${refused.why}`, {
+      until: retry ?? plan.asksUntil,
+    });
+  }
+  if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
+  const deleted = plan.end.length + plan.remove.length;
+  if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
+  const [leaving] = plan.waiting;
+  const last = rollout
+    .podsOn(each.name)
+    .filter((pod) => isLeftForLast(plan, pod))
+    .map(podName);
+  const isOnlyCritical = last.length === plan.waiting.length;
+  const then = last.length === 0 ? '' : `; critical pods leave last: ${listed(last, 3)}`;
+  if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0))
+    return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`);
+  const [volume = ''] = plan.volumes;
+  return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`);
+}
+
+/** Throttling and missing permissions must not be blamed on a disruption budget. */
+const refusals: Readonly<Record<Exclude<EvictionAnswer['outcome'], 'accepted'>, BlockerCode>> = {
+  blocked: 'EVICTION_BLOCKED',
+  throttled: 'EVICTION_THROTTLED',
+  'several-budgets': 'SEVERAL_BUDGETS',
+  forbidden: 'EVICTION_FORBIDDEN',
+  error: 'EVICTION_ERROR',
+};
+
+const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count} pods are`);
+
+/** A disruption budget that blocks the node's drain however long it waits. */
+export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
+  const found = disruptions.on(name).map(lastingBlocker).find(Boolean);
+  return found && blocked(found.code, causeOf(found), { help: found.help });
+}
+
+/** A node that is up to date, with whatever would get in the way of its next update. */
+export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode): Blocker {
+  const hold = holdBlocker(node, rollout.now);
+  if (hold !== undefined) return because('DONE', `up to date, and ${hold.cause}`, hold);
+  const stall = budgetReason(rollout, name);
+  return stall === undefined
+    ? blocked('DONE', 'up to date')
+    : because('DONE', `up to date, but its next drain will stall on ${stall.cause}`, stall);
+}
