@@ -42,7 +42,7 @@ export const evictedWorkloads = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<N
 /**
  * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100. Read them, and put their `spec.replicas`
  * into the snapshot's `replicas`. Otherwise the rollout cannot tell a scale-down from pods that are not created, and waits for an hour.
- * It takes the snapshot of any planner.
+ * It takes the snapshot of any planner; for an InPlacePool, pass `{ record: pool.status?.record, pods }`.
  *
  * @example planConductor({ ...snapshot, replicas: await readReplicas(client, awaitedWorkloads(snapshot)) }, policy, new Date())
  */

@@ -11,7 +11,7 @@ import { budgetBlocker, fitting } from './budgets.js';
 import { closedNames } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
 import { poolBlocker } from './gates.js';
-import { groupOf, minReadyWaits } from './limit.js';
+import { groupOf, minReadyWaits, slotHolders } from './limit.js';
 import { decideStarts, startContext } from './starts.js';
 
 /** Whether the node waits for a slot. A person's node does so once it is selected. */
@@ -49,7 +49,7 @@ export function startInput(rollout: RolloutContext) {
 
 /** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
 export function startsOf(rollout: RolloutContext): Starts {
-  const { driver, policy, slots, now } = rollout;
+  const { driver, policy, now } = rollout;
   const { pods = [], otherPods = [], replicas, answers } = rollout.cluster;
   const { targets, changing } = rollout.targets();
   const [halt, candidates, waits] = [rollout.halt(), rollout.candidates(), minReadyWaits(rollout)];
@@ -64,7 +64,8 @@ export function startsOf(rollout: RolloutContext): Starts {
   const input: StartInput = Object.assign(startInput(rollout), {
     pods: rules.policy.waitForPods === true ? [...pods, ...otherPods] : pods,
     freeSlots: free - waits.length,
-    freeForPeople: chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slots.size - waits.length,
+    freeForPeople:
+      chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
     replicas,
     answers,

@@ -52,6 +52,10 @@ export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGrou
 const isExempt = ({ setAside }: Pick<RolloutContext, 'setAside'>, { name, isGoing }: RolloutNode): boolean =>
   !isGoing && isLeftOut(setAside, name);
 
+/** The nodes that use up `manualMaximumParallel` by their slot. */
+export const slotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
+  [...slots.keys()].filter((name) => !isLeftOut(setAside, name));
+
 export function noFreeSlot(rollout: RolloutContext, candidates: readonly RolloutNode[]): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
   if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;

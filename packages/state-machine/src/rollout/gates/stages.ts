@@ -8,6 +8,7 @@ import type { Observation } from '../observe/observe.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy, RolloutNode, StartContext } from '../types.js';
+import { isAnnounced } from './calls/hooks.js';
 import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
 import { controlPlaneGate, goesFirst, oneControlPlaneNode } from './control-plane.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
@@ -89,6 +90,14 @@ const eligible = ({ nodes, repairs: first }: Queue): readonly RolloutNode[] =>
 const quorumOf = ({ turns: closed }: Queue, { tracks }: Observation, given: StartContext): NodeGate =>
   controlPlaneGate(given, tracks.values(), [...closed.keys()]);
 
+/** Of the nodes that people have selected, only one that the hooks know of goes ahead. */
+const inOrderOf =
+  (queue: Queue, seen: Observation) =>
+  (nodes: readonly Node[]): readonly Node[] => {
+    const rankOf = (node: Node): number => (isAnnounced(seen.context, nameOf(node)) ? 0 : 1);
+    return queue.isByPerson ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b)) : inTurn(seen, nodes, queue);
+  };
+
 function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
 }
@@ -156,11 +165,7 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
   const isDue = ({ name, node }: RolloutNode): boolean =>
     !context.isBlocked?.(node) && (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) && quorum(node) === undefined;
   const due = eligible(queue).filter(isDue);
-  const ordered = inTurn(
-    seen,
-    due.map(({ node }) => node),
-    queue,
-  );
+  const ordered = inOrderOf(queue, seen)(due.map(({ node }) => node));
   const ranked = context.controlPlane === undefined ? ordered : oneControlPlaneNode(ordered, (node) => node, context.admit);
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
@@ -176,7 +181,7 @@ function staging(queue: Queue, seen: Observation) {
   const { picked, waits, ask } = stageFirst(seen.context, {
     picked: queue.picked,
     candidates: queue.again.length > 0 ? [] : eligible(queue),
-    inOrder: (nodes) => inTurn(seen, nodes, queue),
+    inOrder: inOrderOf(queue, seen),
     places: queue.places,
     blocker: queue.halt,
   });

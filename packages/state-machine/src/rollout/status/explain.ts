@@ -10,7 +10,7 @@ import { isoTime, timeoutOf } from '../../objects/time.js';
 import { nodeBlocker } from '../gates/candidates.js';
 import { quorumBlocker } from '../gates/control-plane.js';
 import { poolBlocker } from '../gates/gates.js';
-import { groupOf, minReadyWait } from '../gates/limit.js';
+import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isByPerson, isFitForRelease } from '../observe/nodes.js';
 import { verdictBlocker } from '../observe/tracks.js';
@@ -96,7 +96,7 @@ function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | und
   const { start, verdicts, blocker } = rollout.starts();
   if (halt !== undefined || start.includes(each.name)) return halt;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
-  const holders = [...new Set([...rollout.slots.keys(), ...verdicts.keys(), ...start])].sort();
+  const holders = [...new Set([...slotHolders(rollout), ...verdicts.keys(), ...start])].sort();
   if (holders.length < most) return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
   return blocked('NO_FREE_SLOT', `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`);
 }

@@ -60,7 +60,7 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     );
     const count = (wanted: Line['state']): number => countOf(lines, ({ state }) => state === wanted);
     const counts = { nodes: lines.length, updated: count('done'), updating: count('updating'), failed: count('failed') };
-    const isMoving = counts.updating > 0 && stuck === undefined;
+    const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
     const idle = needsPerson !== undefined ? 'stopped' : wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
     const first = firstInLine(open);
     const blocker = isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop;

@@ -170,7 +170,7 @@ describe('the condition Blocked', () => {
     const cluster = new Cluster('AB', { nodeSelector: {} }).report('A', 'outdated').report('B', 'up-to-date').patch('B', ready('False'));
     expect(findCondition(cluster.settle().settle(60).pools.get('metal'), 'Blocked')).toMatchObject({
       status: 'True',
-      message: expect.stringContaining('control plane node B is not ready'),
+      message: expect.stringContaining('B (not ready)'),
     });
   });
 
