@@ -1,6 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { type HostReport, hostReportOf, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
-import { hour, minute } from './work.js';
+import { agentLevel, hour, minute } from './work.js';
 
 export type Notes = Readonly<Record<string, string | null>>;
 
@@ -9,7 +9,8 @@ export function changedNotes(node: Node, report: HostReport | undefined, staging
   const found = node.metadata?.annotations ?? {};
   const isRequestCurrent = staging !== undefined && stagingOf(node).request?.checksum === staging.checksum;
   const wanted = {
-    [marks.hostReport]: report && (isShown(report, hostReportOf(node)) ? found[marks.hostReport] : JSON.stringify(report)),
+    [marks.hostReport]:
+      report && (isShown(report, hostReportOf(node)) ? found[marks.hostReport] : JSON.stringify({ ...report, agentLevel })),
     [marks.staging]: staging && JSON.stringify({ ...staging, applied: found[marks.appliedChecksum] }),
     [marks.stagingRequest]: isRequestCurrent ? found[marks.stagingRequest] : undefined,
   };
@@ -18,7 +19,7 @@ export function changedNotes(node: Node, report: HostReport | undefined, staging
 
 /** The output of a failing command often differs every time, so a new detail alone is not written at once. */
 function isShown(report: HostReport, shown: HostReport | undefined): boolean {
-  if (shown?.revision !== report.revision || shown.state !== report.state) return false;
+  if (shown?.revision !== report.revision || shown.state !== report.state || shown.agentLevel !== agentLevel) return false;
   const age = Date.parse(report.at) - Date.parse(shown.at);
   return age >= 0 && age < (shown.detail === report.detail ? 6 * hour : 30 * minute);
 }

@@ -19,6 +19,9 @@ export interface Work {
   readonly timeout: number;
 }
 
+/** Raise it when `workOf` starts to read another policy key, and give that key's row in state-machine the new level. */
+export const agentLevel = 2;
+
 export const minute = 60_000;
 export const hour = 60 * minute;
 
@@ -27,8 +30,8 @@ const basics = { PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:
 
 export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeName: string): Work {
   const { target = '', kubernetesVersion = '', upToDate, prepare, apply, reboot = 'Never', interval = '', policy = {} } = spec;
-  // The controller starts no node of a pool whose policy is invalid.
-  const checked = checkPolicy(policy);
+  // The other keys may be newer than this agent. The controller judges them, and starts no node if the policy is invalid.
+  const checked = checkPolicy({ updateTimeout: policy['updateTimeout'], updateTimeoutMilliseconds: policy['updateTimeoutMilliseconds'] });
   return {
     revision,
     environment: { TARGET: target, KUBERNETES_VERSION: kubernetesVersion, NODE_NAME: nodeName, POOL: metadata?.name ?? '' },

@@ -15,7 +15,7 @@ describe('the host report', () => {
   ])('case %# of how upToDate ends', async (result, state, detail) => {
     const host = createHost(pool(), { ask: () => result });
     await host.pass(1);
-    expect(host.report()).toEqual({ revision: revisionOf(pool()), state, detail, at: '2026-01-01T00:00:00.000Z' });
+    expect(host.report()).toEqual({ revision: revisionOf(pool()), state, detail, at: '2026-01-01T00:00:00.000Z', agentLevel: 2 });
   });
 
   it('is asked for at each interval, and written every six hours', async () => {
@@ -32,6 +32,14 @@ describe('the host report', () => {
     host.change((node) => annotated(node, { [marks.hostReport]: null }));
     await host.pass(1);
     expect(host.report()?.state).toBe('outdated');
+  });
+
+  it.each([undefined, 3])('is written again at once if an agent of level %s wrote it', async (agentLevel) => {
+    const host = createHost(pool());
+    const report = { revision: revisionOf(pool()), state: 'outdated', at: '2026-01-01T00:00:00.000Z', agentLevel };
+    host.change((node) => annotated(node, { [marks.hostReport]: JSON.stringify(report) }));
+    await host.pass(1);
+    expect(host.report()).toEqual({ ...report, agentLevel: 2 });
   });
 
   it('stays removed if its pool is deleted, although a cached list still has the pool', async () => {

@@ -120,6 +120,18 @@ describe('a run', () => {
     });
   });
 
+  it.each([
+    [{ updateTimeout: '45m', newerKey: true }, 2_700_000],
+    [{ updateTimeout: '1d', order: 'newer-order', checks: [{ name: 'a', newerField: 1 }] }, 86_400_000],
+    [{ updateTimeoutMilliseconds: 5000, newerKey: true }, 5000],
+    [{ newerKey: true }, 1_200_000],
+  ])('keeps the deadline of the newer policy %j', async (policy, deadlineMilliseconds) => {
+    const host = createHost(pool({ policy }));
+    host.drain();
+    await host.pass(1);
+    expect(host.memory.commands.find(({ command }) => command === 'apply')).toMatchObject({ deadlineMilliseconds });
+  });
+
   it.each<[string, (host: Host) => void]>([
     ['the claim is for other commands', (host) => host.drain(pool({ apply: ['other'] }))],
     ['the pool is only in a stale cache', ({ state }) => Object.assign(state, { cached: state.pools, pools: [] })],

@@ -1,6 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { parseJson } from '../objects/helpers.js';
-import { object, scalar, text } from '../objects/shape.js';
+import { integer, object, scalar, text } from '../objects/shape.js';
 import { isMoment } from '../objects/time.js';
 
 const states = ['up-to-date', 'outdated', 'error'] as const;
@@ -15,6 +15,8 @@ export interface HostReport {
   readonly at: string;
   /** For `error`: what went wrong. */
   readonly detail?: string | undefined;
+  /** Which policy keys the agent can work with; a later release may raise it. Absent means 1. */
+  readonly agentLevel?: number | undefined;
 }
 
 const shape = object(
@@ -23,6 +25,7 @@ const shape = object(
     state: scalar(states.join(' or '), (value) => states.some((state) => state === value)),
     at: scalar('a time', (value) => typeof value === 'string' && isMoment(value)),
     detail: text,
+    agentLevel: integer,
   },
   ['revision', 'state', 'at'],
 );
@@ -33,6 +36,12 @@ const longestText = 1000;
 export function hostReportOf({ metadata }: Node): HostReport | undefined {
   const value = parseJson(metadata?.annotations?.[marks.hostReport]);
   if (!shape.fits(value)) return undefined;
-  const { revision, state, at, detail } = value as HostReport;
-  return { revision: revision.slice(0, longestText), state, at, ...(detail && { detail: detail.slice(0, longestText) }) };
+  const { revision, state, at, detail, agentLevel } = value as HostReport;
+  return {
+    revision: revision.slice(0, longestText),
+    state,
+    at,
+    ...(detail && { detail: detail.slice(0, longestText) }),
+    ...(agentLevel && { agentLevel }),
+  };
 }

@@ -119,6 +119,7 @@ export const blockerCodes = {
   HOST_ERROR: is(['urgent'], person("the pool's upToDate gives no answer on the node, or a wrong one", 'fix the command or the host')),
   POOL_OVERLAP: is(['urgent'], person('several InPlacePools select the node, so none updates it', 'change their selectors or its labels')),
   VERSION_REFUSED: is(['urgent'], person("the node cannot go to the pool's Kubernetes version", 'choose a version that it can reach')),
+  AGENT_TOO_OLD: wait("the node's agent does not know a key of the pool's policy", 'upgrade the agent, or remove the key'),
   API_SERVER_BEHIND: wait("the pool's Kubernetes version is too far ahead of the oldest API server", 'update the control plane first'),
   SELECTED_WITHOUT_CANDIDATE: person('the node is labelled as selected, but needs no update', 'remove the label'),
 

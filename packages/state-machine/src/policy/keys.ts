@@ -1,5 +1,5 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
-// To add a key: add a row, run `npm run generate`, and read the key with `settingOf` or `millisecondsOf`.
+// To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with `settingOf` or `millisecondsOf`.
 import {
   checkList,
   count,
@@ -30,6 +30,11 @@ export interface Key {
   readonly otherwise?: string;
   /** The drivers that cannot honour the key, each with the reason. All others read it. */
   readonly ignoredBy?: Readonly<Partial<Record<DriverName, string>>>;
+  /**
+   * The lowest level of agent whose node may start in an InPlacePool that sets the key. Default: 1, which discards a whole policy with a
+   * key that it does not know. So a new key needs 2, which reads only its own keys, or a new level if the agent has to obey it.
+   */
+  readonly agentLevel?: number;
   /** What to use instead. */
   readonly deprecated?: string;
   /** `resolvePolicy` fills in the default. Not for new keys: one more required field in `ResolvedPolicy` would break callers. */

@@ -57,7 +57,12 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
 }
 
 function asOutdated(node: Node, revision: string, at: string): Node {
-  const annotations = { ...node.metadata?.annotations, [marks.hostReport]: JSON.stringify({ revision, state: 'outdated', at }) };
+  // An agent that has never reported is taken to know every key.
+  const { agentLevel } = hostReportOf(node) ?? { agentLevel: Number.MAX_SAFE_INTEGER };
+  const annotations = {
+    ...node.metadata?.annotations,
+    [marks.hostReport]: JSON.stringify({ revision, state: 'outdated', at, agentLevel }),
+  };
   return { ...node, metadata: { ...node.metadata, annotations } };
 }
 

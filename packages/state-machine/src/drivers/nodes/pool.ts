@@ -17,7 +17,7 @@ import { quoted } from '../../rollout/status/evidence.js';
 import type { NodeFacts } from '../../rollout/types.js';
 import { parseTarget, poolId, revisionOf } from './assignment.js';
 import { parseNodesRecord, rolloutOfNodes } from './driver.js';
-import { answerOf, hasRun, overlapOn, targetOf } from './reports.js';
+import { answerOf, hasRun, oldAgentOn, overlapOn, targetOf } from './reports.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
@@ -92,9 +92,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   };
 
   const { invalid, policy } = readPool(snapshot);
+  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(node, policy)]));
   const refusalOf = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
-    return invalid ?? (refusal && blockerOf(refusal));
+    return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
   const silenced = members.find((node) => unknown(nameOf(node)) && hasRun(node, target) && !setAside.has(nameOf(node)));

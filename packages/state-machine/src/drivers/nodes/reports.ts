@@ -3,8 +3,10 @@ import { type InPlacePool, type Node, orderVersions } from '@gardener-inplace/ap
 import { hostReportOf } from '../../node/host-report.js';
 import { readMarks } from '../../node/marks.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, nameOf } from '../../objects/helpers.js';
+import { listed, nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
+import { type Key, policyKeys } from '../../policy/keys.js';
+import type { PoolPolicy } from '../../policy/policy.js';
 import { quoted } from '../../rollout/status/evidence.js';
 import { noProgress } from '../../rollout/record/progress.js';
 import { assignmentOf, formatTarget, parseTarget } from './assignment.js';
@@ -41,6 +43,18 @@ export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, no
   return Date.parse(now) - Date.parse(report.at) < kubeletDelay
     ? blocked('NO_REPORT', cause, { help: 'wait for the kubelet' })
     : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
+}
+
+/** Why a node must not start under this policy with the agent that it has. Only a report shows the agent's level. */
+export function oldAgentOn(node: Node, policy: PoolPolicy = {}): Blocker | undefined {
+  const keys = Object.keys(policy).filter((key) => {
+    const needed = own<Key>(policyKeys, key)?.agentLevel;
+    const report = needed === undefined ? undefined : hostReportOf(node);
+    return report !== undefined && needed! > (report.agentLevel ?? 1);
+  });
+  return keys.length === 0
+    ? undefined
+    : blocked('AGENT_TOO_OLD', `the agent on ${nameOf(node)} does not know ${listed(keys)} in spec.policy`);
 }
 
 /** Whether the agent has run the commands for this target to their end. */
