@@ -1,8 +1,9 @@
 import { install } from '../stages/install.mjs';
 import { stage } from '../stages/stage.mjs';
 import { installByName, installFromGit, installFromClone, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
+import { mixes } from './mixed-pools.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
-import { previousRelease, rollBackTo } from './rollback.mjs';
+import { mixWith, previousReleases, rollBackTo } from './rollback.mjs';
 import { createSandbox, support } from './sandbox.mjs';
 import { clientNode2, jest, oldestTypeScript, vite, vitest } from './toolchains.mjs';
 
@@ -24,6 +25,12 @@ const extraSteps = [
   { title: 'client-node 2', run: clientNode2 },
 ];
 
+const stepWith = (revision, title, run) => ({
+  title: `release ${revision ?? '(missing)'}: ${title}`,
+  run,
+  skip: revision ? undefined : noHistory,
+});
+
 /** @returns {{ title: string, run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<void>, isEssential?: boolean, skip?: string }[]} */
 const stepsFor = (all, previous) => [
   ...[11, 12].flatMap((major) => [
@@ -36,11 +43,8 @@ const stepsFor = (all, previous) => [
   { title: 'publish without a token', run: publish, isEssential: true },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },
   { title: 'the quickstart on the published packages', run: quickstartFromRegistry },
-  {
-    title: `the previous release (${previous ?? 'missing'}) finishes a rollout`,
-    run: rollBackTo(previous),
-    skip: previous ? undefined : noHistory,
-  },
+  ...previous.map((revision) => stepWith(revision, 'it finishes a rollout of Machines', rollBackTo(revision))),
+  ...mixes.map((mix) => stepWith(previous.at(-1), `an InPlacePool with ${mix.title}`, mixWith(previous.at(-1), mix))),
   ...(all ? extraSteps : []),
   { title: 'a second release publishes only what changed', run: publishFix },
 ];
@@ -61,8 +65,8 @@ export const rehearse = async (args) => {
     return other === '--help' ? 0 : 1;
   }
   const [all, keep] = [args.includes('--all'), args.includes('--keep')];
-  const previous = await previousRelease();
-  if (all && previous === undefined) return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
+  const previous = await previousReleases();
+  if (all && previous.includes(undefined)) return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
   if ((await stage('install', install)) !== 0) return 1;
 
   // Exiting, unlike dying from the signal, removes the temporary folder.

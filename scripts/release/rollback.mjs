@@ -2,38 +2,46 @@
 // controller, node agent and kubectl plugin that starts is the previous release, and finds what this release has stored.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execute } from '../packages/execute.mjs';
 import { copyQuickstart } from '../packages/root-package.mjs';
 import { root } from '../stages/root.mjs';
 import { assertRolledOut } from './installing.mjs';
+import { rollOutMixed } from './mixed-pools.mjs';
 import { changelogEntry } from './publishing.mjs';
-import { runIn, scope } from './sandbox.mjs';
+import { runIn, scope, writeFiles } from './sandbox.mjs';
 
-/** Stands in for the previous release until there is one. It is also the latest baseline of `pnpm api`. */
-const beforeFirstRelease = '1330c7a4ea57332a7456c0b007bd05e8bbde76d6';
+/** These stand in for the previous release until there is one, oldest first. They are also baselines of `pnpm api`. */
+const beforeFirstRelease = ['1330c7a4ea57332a7456c0b007bd05e8bbde76d6', '19d03a028f167bf30e3257c5b6edaf03b7258dbd'];
 
 const programs = ['controller', 'node-agent', 'cli'];
 
 /** A release that cannot simply be rolled back says what to do in a sentence that begins like this. */
 const warning = 'Before you roll back';
 
-/** @returns {Promise<string | undefined>} a tag or commit; undefined in a clone without that history */
-export const previousRelease = async () => {
+/** @returns {Promise<(string | undefined)[]>} tags or commits, oldest first; undefined for one that this clone lacks */
+export const previousReleases = async () => {
   const git = (...args) => execute('git', args, { cwd: root });
   const tag = await git('describe', '--tags', '--abbrev=0', '--match', `${scope}/*`, 'HEAD^');
-  if (tag.ok) return tag.stdout.trim();
-  return (await git('rev-parse', '--verify', '--short', `${beforeFirstRelease}^{commit}`)).stdout.trim() || undefined;
+  if (tag.ok) return [tag.stdout.trim()];
+  const found = await Promise.all(beforeFirstRelease.map((commit) => git('rev-parse', '--verify', '--short', `${commit}^{commit}`)));
+  return found.map(({ stdout }) => stdout.trim() || undefined);
 };
 
-const buildRelease = async (revision, folder) => {
-  mkdirSync(folder);
+const folderOf = (revision) => `previous-${revision.replaceAll(/\W/g, '-')}`;
+
+/** Builds a release once for each sandbox, and returns its checkout. */
+const buildRelease = async (revision, sandbox) => {
+  const folder = join(sandbox.folder, folderOf(revision));
+  if (existsSync(join(folder, 'built'))) return folder;
+  mkdirSync(folder, { recursive: true });
   await runIn(root, ['git', 'archive', '--output', `${folder}.tar`, revision]);
   await runIn(folder, ['tar', '-xf', `${folder}.tar`]);
   await runIn(folder, ['pnpm', 'install', '--frozen-lockfile']);
   await runIn(folder, ['pnpm', '--recursive', '--filter', './packages/*', 'run', 'build']);
+  return writeFiles(folder, { built: '' });
 };
 
 /** Takes the place of a program, logs each start, and switches releases at the controller's second start. */
@@ -62,10 +70,9 @@ export const createObserver = (...args) => {
  * @returns {(sandbox: Sandbox) => Promise<void>}
  */
 export const rollBackTo = (revision) => async (sandbox) => {
-  const previous = join(sandbox.folder, 'previous');
-  await buildRelease(revision, previous);
+  const previous = await buildRelease(revision, sandbox);
   // Below the npm project, whose third-party packages it shares.
-  const project = sandbox.project('npm/rollback', { 'starts.log': '' });
+  const project = sandbox.project(`npm/${folderOf(revision)}`, { 'starts.log': '' });
   const log = join(project, 'starts.log');
   cpSync(join(project, '../node_modules', scope), join(project, 'node_modules', scope), { recursive: true });
   const replace = (name, file, text) => {
@@ -90,6 +97,17 @@ export const rollBackTo = (revision) => async (sandbox) => {
   const starts = readFileSync(log, 'utf8').split('\n');
   for (const start of ['current controller', 'current node-agent', 'previous controller', 'previous node-agent'])
     assert.ok(starts.includes(start), `the ${start} never ran`);
+};
+
+/**
+ * @param {string} revision
+ * @param {Parameters<typeof rollOutMixed>[0]} mix
+ * @returns {(sandbox: Sandbox) => Promise<void>}
+ */
+export const mixWith = (revision, mix) => async (sandbox) => {
+  const previous = join(await buildRelease(revision, sandbox), 'packages');
+  const current = join(sandbox.folder, 'npm/node_modules', scope);
+  await rollOutMixed(mix, { previous, current }, mkdtempSync(join(sandbox.folder, 'pool-')));
 };
 
 const versionIn = (checkout, name) => JSON.parse(readFileSync(join(checkout, 'packages', name, 'package.json'), 'utf8')).version;
