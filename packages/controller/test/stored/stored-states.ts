@@ -20,7 +20,7 @@ export interface StoredState {
 }
 
 /** The recorded states of a scenario: every line says what changed since the one before it. */
-export function readStates({ release, name }: Scenario): readonly StoredState[] {
+export function readStates({ release, name }: Pick<Scenario, 'release' | 'name'>): readonly StoredState[] {
   let objects: unknown = {};
   const lines = readFileSync(join(import.meta.dirname, release, `${name}.golden.jsonl`), 'utf8')
     .trim()

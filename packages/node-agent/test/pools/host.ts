@@ -20,6 +20,8 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     isAway: false,
     isInstalling: false,
     hasChildren: false,
+    /** When the monotonic clock was 0. */
+    bootedAt: 0,
   };
   const done: string[] = [];
   const effects: string[] = [];
@@ -41,7 +43,8 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
   };
   const memory = createMemoryNode({
     node: plain,
-    command: ({ command }) => perform(command as keyof Behaviour),
+    // The stored pools run scripts of these names through a shell.
+    command: ({ command, args }) => perform((command === 'sh' ? /(\w+)"$/.exec(args.join())![1] : command) as keyof Behaviour),
     beforeEffect: (effect) => {
       process.signal.throwIfAborted();
       effects.push(effect);
@@ -96,7 +99,13 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
       while (memory.now() < end) {
         process = new AbortController();
         const timeouts = { poll: 1000, reboot: 120_000 };
-        await runPoolAgent({ ports: { ...ports, clock: { ...clock, sleep } }, nodeName: 'node-1', timeouts, signal: process.signal });
+        const monotonic = (): number => Math.floor(memory.now() - state.bootedAt);
+        await runPoolAgent({
+          ports: { ...ports, clock: { ...clock, sleep, monotonic } },
+          nodeName: 'node-1',
+          timeouts,
+          signal: process.signal,
+        });
       }
       process = new AbortController();
     },

@@ -16,14 +16,14 @@ export interface StoredNode {
 }
 
 /** The recorded states of one course of events: every line says what changed since the one before it. */
-export function readStates(release: string, course: string): readonly StoredNode[] {
+export function readStates<State = StoredNode>(release: string, course: string): readonly State[] {
   let state: unknown = {};
   const lines = readFileSync(join(import.meta.dirname, release, `${course}.golden.jsonl`), 'utf8')
     .trim()
     .split('\n');
   return lines.map((line) => {
     state = applied(state, JSON.parse(line));
-    return state as StoredNode;
+    return state as State;
   });
 }
 
