@@ -59,6 +59,12 @@ describe('the clock of a wait', () => {
       [0, 5],
     ],
     ['does not count a time from a clock that was ahead', [[600], [0]], 0, [600]],
+    [
+      'stops for a long update, whose end may not show',
+      [[0], [10, { wait: 'updating' }], [90, { wait: 'updating' }], [91], [100]],
+      9,
+      [0, 10, 91],
+    ],
   ])('%s', (_, plans, waited, writes) => {
     expect(follow(plans)).toEqual([waited, writes]);
   });

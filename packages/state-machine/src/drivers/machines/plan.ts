@@ -32,6 +32,12 @@ import { viewPool } from './view.js';
 
 type Step = (context: StepContext) => readonly Decision[];
 
+/** Without its record, nothing says whether a node may begin its update, or has come back as it was. */
+const unlessUnreadable =
+  (step: Step): Step =>
+  (context) =>
+    context.driver.unreadable === undefined ? step(context) : [];
+
 /** In order of urgency: what protects nodes first, what reports last. */
 const steps: readonly Step[] = [
   planDeletion,
@@ -40,9 +46,9 @@ const steps: readonly Step[] = [
   planOrphanedNodes,
   planOpenings,
   planGivenUp,
-  planUpdates,
+  unlessUnreadable(planUpdates),
   planMoves,
-  planReleases,
+  unlessUnreadable(planReleases),
   planMachinePhases,
   planSets,
   planCandidates,

@@ -94,7 +94,7 @@ export function decideConductor(snapshot: ConductorSnapshot, stated: PoolPolicy,
       record,
       reliesOn: gate.reliesOn,
       ...(gate.calls.length > 0 && { calls: gate.calls }),
-      requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.stuckAt ?? NaN], now),
+      requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt], now),
     } satisfies ConductorPlan,
   };
 }
@@ -128,8 +128,9 @@ function nextRecord(
   );
   const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
   const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
-  // What is planned depends on the policy, so only a conductor with the stored one writes for the clock's sake.
-  const isDue = clock.isDue && hasPolicy(record, policy);
+  // What is planned depends on the policy. So that conductors do not undo each other's writes, only one with the stored policy stops the clock.
+  const isRunning = clock.stall !== undefined && clock.stall.isPlanned !== true;
+  const isDue = clock.isDue && (isRunning || hasPolicy(record, policy));
   if (!isDue && JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
   return withSettings({ ...next, stall: clock.stall }, policy, maxUnavailable);
@@ -146,6 +147,6 @@ function requeueAt(
     Date.parse(gate.requeueAt ?? ''),
     ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),
     ...(record !== undefined && seemsAutomatic(record, now) ? [Date.parse(now) + quietMilliseconds] : []),
-  ].filter((each) => each > Date.parse(now));
+  ].filter((each) => each > Date.parse(now) && each < Infinity);
   return times.length === 0 ? undefined : timestamp(Math.min(...times));
 }

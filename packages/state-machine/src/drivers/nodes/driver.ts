@@ -15,7 +15,7 @@ import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
 import { limitOfPolicy, outageOf, useOfLimit } from '../../rollout/gates/limit.js';
 import { hasSlot, removalOfLeaving, withStanding } from '../../rollout/observe/nodes.js';
-import { formatRecord, type PoolRecord, slotsOf, wholeRecordOf } from '../../rollout/record/record.js';
+import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../rollout/record/record.js';
 import { isLeftOut } from '../../rollout/record/set-aside.js';
 import type { Success, UpdateDriver } from '../../rollout/steps/driver.js';
 import type { Budget, NodeFacts, Pool, RolloutNode } from '../../rollout/types.js';
@@ -32,8 +32,10 @@ export interface NodesRecord extends PoolRecord {
   readonly completed?: number | undefined;
 }
 
-export const formatNodesRecord = ({ startedAt, id, completed, ...record }: NodesRecord): string =>
-  JSON.stringify({ version: 1, startedAt, id, completed, ...(JSON.parse(formatRecord(record)) as object) });
+export function formatNodesRecord({ startedAt, id, completed, ...record }: NodesRecord, isAuto: boolean): string {
+  const { progress, stall, ...slots } = JSON.parse(formatRecord(record)) as PoolRecord;
+  return JSON.stringify({ version: 1, startedAt, id, completed, ...slots, [isAuto ? 'progress' : progressByHand]: progress, stall });
+}
 
 /** Undefined if any part is damaged. */
 export function parseNodesRecord(text: string): NodesRecord | undefined {

@@ -70,16 +70,19 @@ export function planOf(
   const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
   const progress = withClosedLeavers(rollout, selection.progress);
   const format = (stall: Stall | undefined): string =>
-    formatNodesRecord({
-      templateHash: snapshot.target,
-      selected: { ...Object.fromEntries(closed), ...selection.selected },
-      ...(progress && { progress }),
-      startedAt: isOver ? undefined : (record?.startedAt ?? now),
-      // A node that has left or is set aside may be a candidate although the rollout is over.
-      id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
-      completed,
-      stall,
-    });
+    formatNodesRecord(
+      {
+        templateHash: snapshot.target,
+        selected: { ...Object.fromEntries(closed), ...selection.selected },
+        ...(progress && { progress }),
+        startedAt: isOver ? undefined : (record?.startedAt ?? now),
+        // A node that has left or is set aside may be a candidate although the rollout is over.
+        id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
+        completed,
+        stall,
+      },
+      rollout.isAuto,
+    );
   const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
   const decisions = unreadable === undefined ? decisionsOf(rollout, selection, left) : [];
   return {

@@ -4,13 +4,14 @@ import { isClosedBy } from '../../node/closed.js';
 import { isAtWork, readyMarkSince } from '../../node/decode.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { lazy, listed, nameOf } from '../../objects/helpers.js';
+import { refusedWrites } from '../../objects/reasons.js';
 import { policyWarnings } from '../../policy/policy.js';
 import { isLeftOut } from '../../rollout/record/set-aside.js';
 import { evidenceOf } from '../../rollout/status/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/status/explain.js';
 import { closedWarnings, lastingSilence, nodeReport, setAsideWarnings } from '../../rollout/status/report.js';
-import { judgePool } from '../../rollout/status/status.js';
-import { type Line, lineOf, lostLines, type StatusInput } from '../../rollout/status/wait.js';
+import { judgePool, withNode } from '../../rollout/status/status.js';
+import { type Line, lineOf, lostLines, type StatusInput, unwritableNodes } from '../../rollout/status/wait.js';
 import type { UpdateContext } from '../../rollout/steps/driver.js';
 import { selectNodes } from '../../rollout/steps/select.js';
 import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
@@ -57,6 +58,10 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
   const lines = [...members, ...others, ...lostLines(starts, nodes)];
   const awaited = left.filter((each) => !isAtWork(each) || !isLeftOut(setAside, nameOf(each.node)));
   const overdue = awaited.filter((each) => isOverdue(rollout, each));
+  const [refusing] = awaited.flatMap(({ node }) => {
+    const refused = refusedWrites(unwritableNodes(rollout), nameOf(node));
+    return refused === undefined ? [] : withNode(refused, nameOf(node));
+  });
   const isLeaverAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork);
   const judged = judgePool(rollout, {
     lines,
@@ -64,6 +69,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     stop: isLeaverAtWork ? notGivenBack(awaited) : stop,
     starting: selection.grants.map(({ node }) => node.name),
     unfinished: awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined,
+    chore: awaited.length === 0 || awaited.some(isAtWork) ? undefined : (refusing ?? notGivenBack(awaited)),
     alarm: remarks?.alarm ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
     isPlanned: isLeaverAtWork || remarks?.isPlanned === true,
     isEdited: remarks?.isEdited === true,

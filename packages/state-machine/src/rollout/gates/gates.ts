@@ -105,7 +105,7 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
   },
 ];
 
-// 5. The disruption budgets of its pods: budget-gate.ts.
+// 5. The disruption budgets of its pods: budgets.ts.
 
 /** 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from `podHoldSince` on. */
 export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>

@@ -46,12 +46,17 @@ export const formatRecord = ({ templateHash, selected, progress, stall }: PoolRe
     stall,
   });
 
+/** A manual InPlacePool stores it under a key of its own. Earlier releases would take the nodes that it follows for lost. */
+export const progressByHand = 'progressByHand';
+
+const storedProgress = (value: unknown): unknown => (isRecord(value) ? (value[progressByHand] ?? value['progress']) : undefined);
+
 /** Undefined if the value is not a record. A damaged slot or progress is left out. */
 export function recordOf(value: unknown): PoolRecord | undefined {
-  const { templateHash, selected, progress: stored, stall: clock } = isRecord(value) ? value : {};
+  const { templateHash, selected, stall: clock } = isRecord(value) ? value : {};
   if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) return undefined;
   const slots = Object.entries(selected).filter((entry): entry is [string, Slot] => isSlot(entry[1]));
-  const [progress, stall] = [readProgress(stored), readStall(clock)];
+  const [progress, stall] = [readProgress(storedProgress(value)), readStall(clock)];
   return { templateHash, selected: Object.fromEntries(slots), ...(progress && { progress }), ...(stall && { stall }) };
 }
 
@@ -59,7 +64,7 @@ export function recordOf(value: unknown): PoolRecord | undefined {
 export function wholeRecordOf(value: unknown): PoolRecord | undefined {
   const record = recordOf(value);
   if (record === undefined || !isRecord(value)) return undefined;
-  const { progress, selected } = value;
+  const [progress, selected] = [storedProgress(value), value['selected']];
   const hasSlots = isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;
   return hasSlots && (progress === undefined || record.progress !== undefined) ? record : undefined;
 }

@@ -30,7 +30,7 @@ const lagMilliseconds = 5 * minute;
 
 /** What a plan sees of a pool that has work. */
 export interface Activity extends Pick<Stall, 'pods' | 'unwritable'> {
-  /** `updating`: an update is within its timeout. Its end shows on the node, so the clock need not be stopped for it. */
+  /** `updating`: an update is within its timeout. Most end within minutes, so the clock is stopped only for a longer one. */
   readonly wait: 'unplanned' | 'planned' | 'updating';
   /** The latest progress that the nodes show, in milliseconds. */
   readonly progressAt: number;
@@ -44,6 +44,8 @@ export interface Activity extends Pick<Stall, 'pods' | 'unwritable'> {
 export interface Clock {
   readonly stall: Stall | undefined;
   readonly isDue: boolean;
+  /** When it will be due if nothing changes, in milliseconds. */
+  readonly dueAt?: number;
 }
 
 /** @param activity undefined if the pool has no work */
@@ -57,7 +59,7 @@ export function followStall(stored: Stall | undefined, activity: Activity | unde
   const sinceStored = (progressAt > at ? 0 : (stored?.waited ?? 0)) + (wasPlanned ? 0 : time - Math.max(at, progressAt));
   const longest = wait === 'unplanned' && !isEdited ? Infinity : stuckMilliseconds - lagMilliseconds;
   const waited = hasDrained || activity.isNewRollout || wait === 'updating' ? 0 : Math.min(longest, sinceStored);
-  const isPlanned = wait === 'planned';
+  const isPlanned = wait === 'planned' || (wait === 'updating' && (wasPlanned || sinceStored >= 2 * lagMilliseconds));
   const isEmpty = isPlanned && waited < lagMilliseconds && pods === undefined && unwritable === undefined;
   const stall = isEmpty ? undefined : { at: now, waited, isPlanned: isPlanned || undefined, pods, unwritable };
   if (stored === undefined) return { stall, isDue: unwritable !== undefined || (wait === 'unplanned' && !activity.isBeginning) };
@@ -65,7 +67,8 @@ export function followStall(stored: Stall | undefined, activity: Activity | unde
   const hasChanged = (wasPlanned && !isPlanned) || JSON.stringify(unwritable) !== JSON.stringify(stored.unwritable);
   const isNews = (isPlanned && !wasPlanned) || Object.keys(unwritable ?? {}).some((name) => own(stored.unwritable, name) === undefined);
   const isBehind = hasDrained || (isEdited && waited < sinceStored);
-  return { stall, isDue: isNews || (hasChanged && time - at >= minute) || (isBehind && time - at >= lagMilliseconds) };
+  const dueAt = isNews ? time : hasChanged ? at + minute : isBehind ? at + lagMilliseconds : Infinity;
+  return { stall, isDue: dueAt <= time, dueAt };
 }
 
 /**

@@ -1,6 +1,6 @@
 // The one status of a pool. Reports, conditions, metrics and Events are projections of it.
 import type { Phase } from '../../node/phase.js';
-import { type Blocker, hasTrait, withFacts } from '../../objects/blocker.js';
+import { type Blocker, blockerOf, hasTrait } from '../../objects/blocker.js';
 import { countOf, lazy } from '../../objects/helpers.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isLeftOut } from '../record/set-aside.js';
@@ -54,7 +54,7 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     const urgent = urgentCause(rollout, input, open, named);
     const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
     const stuck = cause && ('reason' in cause ? named(cause) : cause);
-    const needsPerson = urgent ?? (stuck && withFacts(stuck, ['the pool has made no progress for an hour or more']));
+    const needsPerson = urgent ?? (stuck && asStuck(stuck));
     const nodes = lines.map(({ name, phase, state, reason }) =>
       state === 'failed' ? { name, phase: 'Failed' as const, state, detail: reason().cause } : { name, phase, state },
     );
@@ -74,8 +74,17 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
   }
 
   /** When the pool is stuck unless something changes, in milliseconds. */
-  const stuckAt = waited === undefined ? undefined : Date.parse(rollout.now) + stuckMilliseconds - waited;
-  return { isComplete, clock, stuckAt, status: lazy(status) };
+  const stuckAt = waited === undefined || waited >= stuckMilliseconds ? Infinity : Date.parse(rollout.now) + stuckMilliseconds - waited;
+  return { isComplete, clock, requeueAt: Math.min(stuckAt, clock.isDue ? Infinity : (clock.dueAt ?? Infinity)), status: lazy(status) };
+}
+
+/** Advice to wait no longer holds. */
+function asStuck(blocker: Blocker): Blocker {
+  const cause = `${blocker.cause}; the pool has made no progress for an hour or more`;
+  const isStated = blocker.detail !== blocker.cause;
+  const help =
+    blocker.help === 'no action needed' ? "check that the pool's program is running, and its log" : isStated ? blocker.help : undefined;
+  return blockerOf({ ...blocker, cause, help });
 }
 
 function withStates({ setAside }: RolloutContext, { lines, starts, starting = [] }: StatusInput): readonly Line[] {

@@ -6,6 +6,7 @@ import type { NodeMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
 import { isByPerson } from '../observe/nodes.js';
 import { verdictBlocker } from '../observe/tracks.js';
@@ -51,6 +52,8 @@ export interface StatusInput {
   readonly starting?: readonly string[] | undefined;
   /** Why the pool is not done even if all its nodes are. */
   readonly unfinished?: Blocker | undefined;
+  /** Work that is left beside the nodes, and that should take moments. */
+  readonly chore?: Blocker | undefined;
   /** It needs a person at once. */
   readonly alarm?: Blocker | undefined;
   /** Somebody planned that no node starts now. */
@@ -75,15 +78,19 @@ export const isAboutNodes = (stop: Blocker | undefined): boolean =>
  */
 export function waitOf(rollout: RolloutContext, input: StatusInput, open: readonly Line[], proof: Blocker | undefined): Wait | undefined {
   const { stop, starts } = input;
-  if (open.length === 0 && proof === undefined) return undefined;
-  const isPlanned = (blocker: Blocker | undefined): boolean =>
-    blocker?.code === 'AGENT'
-      ? blocker.until !== undefined
-      : hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || starts?.progress?.restartedBy === undefined);
+  if (open.length === 0 && proof === undefined) return input.chore && { is: 'unplanned', cause: input.chore };
+  const isPlanned = (blocker: Blocker | undefined): boolean => {
+    if (blocker?.code === 'AGENT') return blocker.until !== undefined;
+    if (blocker?.code === 'OTHER_POOL_FIRST') return input.isPlanned === true;
+    return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || starts?.progress?.restartedBy === undefined);
+  };
   const away = open.filter(({ state }) => state !== 'waiting');
+  // The reason of a drain is costly, and planned only if a pause keeps its next target back.
+  const isDraining = ({ phase, member }: Line): boolean =>
+    phase === 'Draining' && (member?.target !== undefined || member?.selection === 'handed-over');
   const stalled =
-    away.find(({ phase, isStarting, reason }) => phase === 'Draining' || phase === 'Selected' || isStarting || !isPlanned(reason())) ??
-    open.find((line) => line.doubt !== undefined && !isHeld(rollout, line));
+    away.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
+    open.find((line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line));
   if (stalled !== undefined) return { is: 'unplanned', cause: stalled };
   if (away.length > 0) return { is: 'updating' };
   const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
@@ -102,6 +109,9 @@ const isHeld = ({ now }: RolloutContext, { member }: Line): boolean => member !=
 
 const awaitsSelection = ({ member, phase }: Line): boolean => member !== undefined && isByPerson(member) && phase === 'Candidate';
 
+/** An agent's clock may be this far ahead. */
+const clockSkew = 5 * minute;
+
 /** These keep the record small. */
 const mostDrains = 2 * maxSlots;
 const mostUnwritable = 20;
@@ -117,7 +127,8 @@ export function activityOf(rollout: RolloutContext, { starting = [], isEdited = 
     if (isDraining === true || starting.includes(name))
       pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), found.claim?.since).length)]);
     else if (state === 'waiting' && fewest < Infinity) pods.push([name, fewest]);
-    else if (state !== 'waiting') for (const each of milestonesOf(found)) if (each > progressAt && each <= time) progressAt = each;
+    else if (state !== 'waiting')
+      for (const each of milestonesOf(found)) if (each > progressAt && each <= time + clockSkew) progressAt = Math.min(each, time);
   }
   const unwritable = Object.entries(cluster.unwritable ?? {}).filter(([name]) => nodes.some((each) => each.name === name));
   const sorted = <T>(entries: readonly (readonly [string, T])[], most: number) =>

@@ -75,7 +75,7 @@ describe('a failure', () => {
     const pool = begun().set('a', draining);
     expect(pool.after(180).run().state).toBe('stopped');
     pool.policy = { drainTimeout: '6h' };
-    expect(pool.run()).toMatchObject({ state: 'rolling', record: { policy: pool.policy }, requeueAt: '2026-01-01T04:00:00Z' });
+    expect(pool.run()).toMatchObject({ state: 'rolling', record: { policy: pool.policy, slots: [{ deadline: '2026-01-01T06:20:00Z' }] } });
     expect(pool.set('a', updated).run().record?.finished[0]?.failedAt).toBeUndefined();
   });
 

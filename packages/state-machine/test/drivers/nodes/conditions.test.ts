@@ -1,5 +1,7 @@
+import { marks } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
+import { planInPlacePool } from '../../../src/index.js';
 import { Cluster, label, outdated } from './in-place-pools.js';
 
 const closed = { window: { start: '03:00', end: '04:00', days: ['Sun'] } };
@@ -83,4 +85,29 @@ describe('a pool that waits for another', () => {
   it('is stuck after an hour if that one does not exist', () => {
     expect(stalledBy(outdated('a', { after: ['typo'] }).settle(60))).toMatch(/pool typo goes first, but does not exist/);
   });
+});
+
+it('a pause that keeps a drained node from its next target needs no person', () => {
+  const cluster = outdated('a').event('a', 'attempt-started').event('a', 'update-failed').settle().settle(1);
+  cluster
+    .event('a', 'retry-requested')
+    .apply({ paused: true, apply: ['other'] })
+    .report('a', 'outdated')
+    .settle();
+  expect([cluster.settle(90).inPhase('Draining'), cluster.conditions()]).toEqual(['a', 'Complete=False/Paused Blocked=False']);
+});
+
+it('a node that has left the pool and refuses to be given back needs a person after an hour', () => {
+  const cluster = new Cluster('ab', { paused: true }).report('a', 'outdated').report('b', 'up-to-date').apply({ paused: false });
+  cluster.carryOut('metal', cluster.plan()).patch('a', label('pool', 'other'));
+  const plan = () => planInPlacePool({ ...cluster.snapshot(), unwritable: { a: 'denied' } }, cluster.now());
+  cluster.carryOut('metal', plan()).minute += 60;
+  expect(plan().poolStatus.needsPerson?.cause).toMatch(/^on a, denied/);
+});
+
+it('a manual pool keeps the nodes that it follows where earlier releases do not take them for lost', () => {
+  const cluster = outdated('ab', { orchestrationType: 'Manual' }).patch('a', label(marks.selected, 'true')).settle();
+  const record: unknown = JSON.parse(cluster.pools.get('metal')?.status?.record ?? '');
+  expect(record).toMatchObject({ progressByHand: { tracked: [{ name: 'a' }] } });
+  expect(record).not.toHaveProperty('progress');
 });
