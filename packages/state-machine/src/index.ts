@@ -136,7 +136,7 @@ export { planOrphanedNodes } from './drivers/nodes/orphans.js';
 export { describeNodesLease, type LeasedPool, readNodesLease } from './public/nodes-lease.js';
 export { planNodes } from './drivers/nodes/plan.js';
 export type * from './drivers/nodes/types.js';
-export type { Gate } from './rollout/types.js';
+export type { Gate } from './rollout/gates/gate.js';
 export { planConductor } from './drivers/manual/plan.js';
 export { forecastConductor } from './drivers/manual/forecast.js';
 export { withdrawalWrites } from './drivers/manual/closing.js';

@@ -9,8 +9,8 @@ import { isMoment } from '../objects/time.js';
 import { withoutDefinitions } from '../policy/actions.js';
 import { checkPolicyInUse } from '../policy/check.js';
 import type { PoolPolicy } from '../policy/policy.js';
+import type { Gate } from '../rollout/gates/gate.js';
 import { setAsideKinds } from '../rollout/record/set-aside.js';
-import type { Gate } from '../rollout/types.js';
 
 type Refusal = NonNullable<ReturnType<Gate>>;
 

@@ -13,8 +13,9 @@ import { candidatesOf, startsOf } from './gates/candidates.js';
 import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';
 import { isMeltdown, resolveLimit } from './gates/limit.js';
-import { automatic, hasSlot } from './observe/nodes.js';
-import type { ClusterFacts, Driver, Pool, RolloutContext, RolloutNode } from './types.js';
+import { automatic, type RolloutNode } from './node.js';
+import { hasSlot } from './observe/nodes.js';
+import type { ClusterFacts, Driver, Pool, RolloutContext } from './types.js';
 
 /** The one way into the core: joins what a driver knows with the policy. The costly parts are computed when they are first asked for. */
 export function createRollout<N extends RolloutNode, D extends Driver<N>>(

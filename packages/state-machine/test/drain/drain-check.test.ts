@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { checkDrain, type DrainCheckOptions, type NodeObjects } from '../../src/index.js';
 import { rulesOf } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/rollout/forecast/budgets.js';
-import { nodeInState } from '../../src/rollout/observe/nodes.js';
+import { nodeInState } from '../../src/rollout/node.js';
 import { budget, node, type NodeTraits, ownedBy, pod, since } from '../support/builders.js';
 
 const check = (objects: Partial<NodeObjects>, options?: Partial<DrainCheckOptions>) =>

@@ -4,7 +4,7 @@ import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { isTerminating } from '../../objects/helpers.js';
 import { outageOf } from '../../rollout/gates/limit.js';
-import type { NodeFacts } from '../../rollout/types.js';
+import type { NodeFacts } from '../../rollout/node.js';
 
 /** What a node's own labels, conditions and taints say about its update. */
 export interface ObservedNode extends NodeFacts {

@@ -14,11 +14,12 @@ import { isMoment } from '../../objects/time.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
 import { limitOfPolicy, outageOf, useOfLimit } from '../../rollout/gates/limit.js';
+import type { NodeFacts, RolloutNode } from '../../rollout/node.js';
 import { hasSlot, removalOfLeaving, withStanding } from '../../rollout/observe/nodes.js';
 import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../rollout/record/record.js';
 import { isLeftOut } from '../../rollout/record/set-aside.js';
 import type { Success, UpdateDriver } from '../../rollout/steps/driver.js';
-import type { Budget, NodeFacts, Pool, RolloutNode } from '../../rollout/types.js';
+import type { Budget, Pool } from '../../rollout/types.js';
 import type { Leavers } from './summary.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 

@@ -6,6 +6,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { lazy, listed, nameOf } from '../../objects/helpers.js';
 import { refusedWrites } from '../../objects/reasons.js';
 import { policyWarnings } from '../../policy/policy.js';
+import type { RolloutNode } from '../../rollout/node.js';
 import { isLeftOut } from '../../rollout/record/set-aside.js';
 import { evidenceOf } from '../../rollout/status/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../rollout/status/explain.js';
@@ -14,7 +15,7 @@ import { judgePool, withNode } from '../../rollout/status/status.js';
 import { type Line, lineOf, lostLines, type StatusInput, unwritableNodes } from '../../rollout/status/wait.js';
 import type { UpdateContext } from '../../rollout/steps/driver.js';
 import { selectNodes } from '../../rollout/steps/select.js';
-import type { RolloutContext, RolloutNode } from '../../rollout/types.js';
+import type { RolloutContext } from '../../rollout/types.js';
 import type { NodesPlan } from './types.js';
 
 /** The nodes that left the pool and still have our marks. */

@@ -4,11 +4,12 @@ import type { Phase } from '../../node/phase.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
 import type { Call, CallAnswer, CheckResult } from '../../rollout/gates/calls/types.js';
+import type { Gate } from '../../rollout/gates/gate.js';
 import type { SetAside } from '../../rollout/record/set-aside.js';
 import type { NodeReport, PoolWarning } from '../../rollout/status/report.js';
 import type { PoolStatus } from '../../rollout/status/status.js';
 import type { PoolVersions } from '../../rollout/status/versions.js';
-import type { Budget, Gate } from '../../rollout/types.js';
+import type { Budget } from '../../rollout/types.js';
 
 /** A pool of nodes without Machines. The objects may come from any client or cache. */
 export interface NodesSnapshot {

@@ -24,7 +24,7 @@ export function modelBudgets({ nodes, pods = [], budgets = [], volumes, rules: {
   return {
     of: (node) => new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
     impossible(node) {
-      const { settings = {} } = byName.get(node)!;
+      const { settings } = byName.get(node)!;
       for (const eviction of settings.isDrainForced === true ? [] : evictions.on(node)) {
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
         const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: policy.drainDespiteImpossibleBudgets });

@@ -9,11 +9,11 @@ import { day } from '../../objects/time.js';
 import { startInput } from '../gates/candidates.js';
 import { obstacleOf, poolBlocker } from '../gates/gates.js';
 import { minReadyWait } from '../gates/limit.js';
-import { isByPerson } from '../observe/nodes.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { isOutdatedClaim } from '../steps/update.js';
-import type { RolloutContext, RolloutNode, StartInput } from '../types.js';
+import type { RolloutContext, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
 
 /** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */

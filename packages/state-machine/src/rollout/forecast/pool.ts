@@ -6,7 +6,7 @@ import { closingTimes } from '../gates/closing.js';
 import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js';
 import { requestGate } from '../gates/gates.js';
 import { decideStarts } from '../gates/starts.js';
-import { isByPerson, nodeInState } from '../observe/nodes.js';
+import { isByPerson, nodeInState } from '../node.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { StartContext, Starts } from '../types.js';
 import { healthyNode } from './assumptions.js';

@@ -4,8 +4,9 @@ import { type Interval, minute, timestamp } from '../../objects/time.js';
 import { joinSpans, type Span } from '../../policy/calendar.js';
 import type { Rules } from '../../policy/rules.js';
 import { openIntervals } from '../../policy/windows.js';
+import type { RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
-import type { RolloutNode, StartInput, Starts } from '../types.js';
+import type { StartInput, Starts } from '../types.js';
 import { type Assumed, endOf } from './assumptions.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 

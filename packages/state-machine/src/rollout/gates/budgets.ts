@@ -6,8 +6,9 @@ import { lastUpdateTimes, refusalOf, restsUntil } from '../../node/history.js';
 import { blocked, type Blocker, type BlockerCode } from '../../objects/blocker.js';
 import { zoneOf } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
-import { hasSlot, isByPerson, needsSlot } from '../observe/nodes.js';
-import type { Pool, RolloutContext, RolloutNode, UpdatesAround } from '../types.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { hasSlot, needsSlot } from '../observe/nodes.js';
+import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
 import { groupOf } from './limit.js';
 
 /**

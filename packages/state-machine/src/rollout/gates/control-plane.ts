@@ -10,10 +10,10 @@ import { holdsSlot } from '../../node/phase.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { isReady, isTerminating, nameOf, parseJson, podName } from '../../objects/helpers.js';
+import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
-import type { BlockerOfPolicy, ControlPlane, ControlPlaneNode, StartContext } from '../types.js';
-import type { ClusterFacts, RolloutContext, RolloutNode } from '../types.js';
+import type { BlockerOfPolicy, ClusterFacts, ControlPlane, ControlPlaneNode, RolloutContext, StartContext } from '../types.js';
 
 type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
@@ -92,7 +92,7 @@ function troubleOfTracks(tracks: Tracks, exists: (name: string) => boolean): Rea
 }
 
 /** The exported types list only the codes that they began with, because widening them would break exhaustive switches. */
-export const waitingFor = (name: string, { cause, help }: Trouble) =>
+const waitingFor = (name: string, { cause, help }: Trouble) =>
   blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help }) as unknown as BlockerOfPolicy;
 
 /**

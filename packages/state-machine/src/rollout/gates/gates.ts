@@ -1,6 +1,6 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
 // To add a gate, add its function to a list here and its code to objects/blocker-codes.ts.
-import { isRecord, type Node, requireTimestamp } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
@@ -9,11 +9,13 @@ import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import type { RolloutNode, Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { podsNotStarting } from '../observe/nothing-starts.js';
 import type { Observation } from '../observe/observe.js';
 import { setAsideBlocker } from '../record/set-aside.js';
-import type { BlockerOfPolicy, Gate, GateFacts, RolloutContext, RolloutNode, Selector, StartContext } from '../types.js';
+import type { BlockerOfPolicy, RolloutContext, StartContext } from '../types.js';
+import { callerBlocker, firstOf, type Gate, type GateFacts } from './gate.js';
 import { failureBudgetSpent, noFreeSlot } from './limit.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
 import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy.js';
@@ -138,25 +140,4 @@ export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker 
   const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? callerBlocker(driver.gates, node, facts);
   const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
   return found ?? (cause === undefined ? stagingFailure(node, facts) : blockerOf(cause));
-}
-
-/** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
-export function callerBlocker(gates: readonly Gate[], node: Node, { pods, now }: GateFacts): Blocker | undefined {
-  const found: unknown = firstOf(gates, node, { pods, now });
-  if (found === undefined) return undefined;
-  const { code, cause, help, until } = isRecord(found) ? found : {};
-  if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))
-    throw new TypeError(`A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`);
-  return blockerOf({ code, cause, help, until: until === undefined ? undefined : requireTimestamp(until, "A gate's until") });
-}
-
-function firstOf<Arguments extends unknown[], Result>(
-  gates: readonly ((...given: Arguments) => Result | undefined)[],
-  ...given: Arguments
-): Result | undefined {
-  for (const gate of gates) {
-    const found = gate(...given);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

@@ -7,9 +7,10 @@ import { countOf, findCondition, isReady, isTerminating, listed } from '../../ob
 import { reasons } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import type { RolloutNode } from '../node.js';
 import { hasSlot } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { BlockerOfPolicy, Budget, NodeGroup, RolloutContext, RolloutNode } from '../types.js';
+import type { BlockerOfPolicy, Budget, NodeGroup, RolloutContext } from '../types.js';
 
 /** The most nodes that may be away at once without Machines. The slots have to fit into an annotation. */
 export const maxSlots = 200;

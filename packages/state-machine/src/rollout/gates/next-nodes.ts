@@ -1,6 +1,6 @@
 // Whose turn it is: one queue for the nodes that we select, and one for those that people have selected.
 import { countOf } from '../../objects/helpers.js';
-import { automatic, isByPerson } from '../observe/nodes.js';
+import { automatic, isByPerson } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import type { BlockerOfPolicy, StartContext } from '../types.js';
 import { none, type Queue, type Stage, stages, stagesByPerson } from './stages.js';

@@ -1,10 +1,10 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf, zoneOf } from '../../objects/helpers.js';
 import { type CandidateView, settingOf } from '../../policy/policy.js';
-import { automatic } from '../observe/nodes.js';
+import { automatic, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import type { RolloutProgress } from '../record/progress.js';
-import type { RolloutNode, StartContext } from '../types.js';
+import type { StartContext } from '../types.js';
 import { isAnnounced } from './calls/hooks.js';
 import { markedPod } from './pod-marks.js';
 

@@ -1,7 +1,8 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { doNotDisturbMark, hasOwnMark, staysBecause } from '../../drain/pods.js';
 import { nameOf, podName } from '../../objects/helpers.js';
-import type { RolloutNode, StartContext } from '../types.js';
+import type { RolloutNode } from '../node.js';
+import type { StartContext } from '../types.js';
 
 type Context = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
 

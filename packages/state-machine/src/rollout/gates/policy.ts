@@ -3,7 +3,7 @@ import { listed, nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
-import { automatic } from '../observe/nodes.js';
+import { automatic } from '../node.js';
 import { type Observation, rememberedNodes } from '../observe/observe.js';
 import { areMoreDue, canaryProbes, startingDaemon, unhealthyCanary } from '../observe/soak.js';
 import { verdictBlocker } from '../observe/tracks.js';

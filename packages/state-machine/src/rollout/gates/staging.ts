@@ -5,8 +5,9 @@ import { blocked, hasTrait } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
-import type { BlockerOfPolicy, RolloutNode, StartContext } from '../types.js';
+import type { BlockerOfPolicy, StartContext } from '../types.js';
 
 export interface StagingFacts {
   readonly policy: PoolPolicy;
@@ -32,7 +33,7 @@ export function stagingFailure(node: Node, { policy, now }: StagingFacts): Block
 }
 
 /** Why a node whose turn has come is not drained yet. It keeps its turn. */
-export function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): BlockerOfPolicy | undefined {
+function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): BlockerOfPolicy | undefined {
   const staging = stagingOf(node);
   const { report } = staging;
   if (report === undefined) return undefined;

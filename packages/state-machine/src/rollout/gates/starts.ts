@@ -1,11 +1,11 @@
 import { indexPods } from '../../drain/disruptions.js';
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
-import { isByPerson } from '../observe/nodes.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import { type Observation, observe } from '../observe/observe.js';
 import { brokenBefore, workloadsOf } from '../observe/workloads.js';
 import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from '../record/progress.js';
-import type { BlockerOfPolicy, RolloutNode, StartContext, StartInput, Starts } from '../types.js';
+import type { BlockerOfPolicy, StartContext, StartInput, Starts } from '../types.js';
 import { decideCalls } from './calls/calls.js';
 import { closingTimes } from './closing.js';
 import { policyBlocker } from './gates.js';

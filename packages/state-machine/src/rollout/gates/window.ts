@@ -8,9 +8,10 @@ import { lazy, listed, nameOf, podName } from '../../objects/helpers.js';
 import { minute, timeoutOf } from '../../objects/time.js';
 import { millisecondsOf } from '../../policy/policy.js';
 import { isAlwaysOpen, longestWindow, nextOpening, openSince, windowBlocker, windowTime } from '../../policy/windows.js';
+import type { RolloutNode } from '../node.js';
 import { drainTimeoutOf } from '../observe/nodes.js';
 import type { RolloutProgress } from '../record/progress.js';
-import type { BlockerOfPolicy, RolloutNode, StartContext, WindowWarning } from '../types.js';
+import type { BlockerOfPolicy, StartContext, WindowWarning } from '../types.js';
 import { estimateOf } from './policy.js';
 
 // The pool's gate (`outsideWindow`) allows for the time that any node takes. This one adds the grace periods of each node's pods.

@@ -3,8 +3,8 @@ import { staysBecause } from '../../drain/pods.js';
 import { problemConditionsOf, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
+import type { RolloutNode } from '../node.js';
 import type { Baseline } from '../record/progress.js';
-import type { RolloutNode } from '../types.js';
 import { isOfDaemonSet, lastingNameOf } from './pods.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */

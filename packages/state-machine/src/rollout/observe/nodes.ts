@@ -1,12 +1,12 @@
 import type { Node } from '@gardener-inplace/api';
 import { isRunOver, type NodeState } from '../../node/decode.js';
 import { lastUpdateTimes } from '../../node/history.js';
-import { readMarks } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { isHealthyNode, startingTaint } from '../../node/taints.js';
-import { isReady, nameOf } from '../../objects/helpers.js';
+import { isReady } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
-import type { NodeFacts, Pool, Removal, RolloutNode, Selector, Standing } from '../types.js';
+import type { NodeFacts, RolloutNode, Standing } from '../node.js';
+import type { Pool, Removal } from '../types.js';
 
 export const hasSlot = ({ slots }: Pick<Pool, 'slots'>, { name }: NodeFacts): boolean => slots.has(name);
 
@@ -15,7 +15,7 @@ export const needsSlot = (pool: Pool, each: RolloutNode): boolean =>
   each.target !== undefined && !each.isUpdated && !each.isGoing && !each.isLeaving && !hasSlot(pool, each);
 
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
-export const isUntouched = ({ phase, marks: found }: NodeState): boolean => (phase === 'Draining' ? !isRunOver(found) : !holdsSlot(phase));
+const isUntouched = ({ phase, marks: found }: NodeState): boolean => (phase === 'Draining' ? !isRunOver(found) : !holdsSlot(phase));
 
 /** A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update is at work on it. */
 export const removalOfLeaving = (node: Node, state: NodeState, uid: string): Removal =>
@@ -32,8 +32,6 @@ export const isFitForRelease = (pool: Pick<Pool, 'record'>, each: NodeFacts): bo
 export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
   record?.progress?.tracked?.some((track) => track.name === name) === true;
 
-export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean => selection === 'by-person';
-
 /** A forced drain gives its pods no time. */
 export const drainTimeoutOf = ({ settings }: Pick<NodeFacts, 'settings'>): string | undefined =>
   settings.isDrainForced === true ? '0s' : settings.drainTimeout;
@@ -42,7 +40,7 @@ export const drainTimeoutOf = ({ settings }: Pick<NodeFacts, 'settings'>): strin
 const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
-export function standingOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): Standing {
+function standingOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): Standing {
   const { name, node, marks: found, phase } = each;
   if (each.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
@@ -61,29 +59,3 @@ export function standingOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts
 /** Completes the facts that a driver has just read. It takes the object over. */
 export const withStanding = <F extends NodeFacts>(pool: Pick<Pool, 'slots' | 'record'>, facts: F): F & Standing =>
   Object.assign(facts, standingOf(pool, facts));
-
-const noMarks = readMarks({});
-
-/** A node of which only the state counts: one that is lost, set aside or simulated. */
-export const nodeInState = (node: Node, state: Standing['state'], selection: Selector = 'ours'): RolloutNode => ({
-  name: nameOf(node),
-  node,
-  marks: noMarks,
-  phase: 'Idle',
-  isOverdue: false,
-  target: undefined,
-  isUpdated: state === 'done',
-  selection,
-  isPaused: false,
-  isLeaving: false,
-  isGoing: false,
-  isReady: true,
-  isAvailable: true,
-  isWorking: true,
-  settings: {},
-  state,
-});
-
-/** The nodes that no person has to select. */
-export const automatic = <N extends Pick<NodeFacts, 'selection'>>(nodes: readonly N[]): readonly N[] =>
-  nodes.filter((each) => !isByPerson(each));

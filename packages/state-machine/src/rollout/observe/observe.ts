@@ -1,10 +1,10 @@
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
+import { nodeInState, type RolloutNode } from '../node.js';
 import { noProgress, packTracks, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { RolloutNode, StartContext } from '../types.js';
-import { nodeInState } from './nodes.js';
+import type { StartContext } from '../types.js';
 import { observeCanaries } from './soak.js';
 import { judgedPods, type Tracking, trackNodes } from './tracks.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';

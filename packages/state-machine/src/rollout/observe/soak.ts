@@ -1,9 +1,9 @@
 import { nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
+import { automatic } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { automatic } from './nodes.js';
 import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
 import { canaryOf, judgedPods, type Tracking } from './tracks.js';
 import { probesAfter } from './verdicts.js';

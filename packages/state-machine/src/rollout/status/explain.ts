@@ -12,12 +12,13 @@ import { quorumBlocker } from '../gates/control-plane.js';
 import { poolBlocker } from '../gates/gates.js';
 import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
-import { isByPerson, isFitForRelease } from '../observe/nodes.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { isFitForRelease } from '../observe/nodes.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
-import type { RolloutContext, RolloutNode, Starts } from '../types.js';
+import type { RolloutContext, Starts } from '../types.js';
 import { doneReason, drainReason, updateReasonIn, waitReason } from './reasons.js';
 import { unwritableNodes } from './wait.js';
 

@@ -7,9 +7,10 @@ import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '.
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
 import { drainOf } from '../steps/drain.js';
 import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutContext } from '../types.js';
 
 // What a node waits for at the steps that look the same under every orchestrator.
 

@@ -8,10 +8,10 @@ import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
-import { isByPerson } from '../observe/nodes.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import type { Activity } from '../record/stall.js';
-import type { RolloutContext, RolloutNode, Starts } from '../types.js';
+import type { RolloutContext, Starts } from '../types.js';
 
 /** One node of a status. Its reason is costly, and most plans need that of a few nodes only. */
 export interface Line {

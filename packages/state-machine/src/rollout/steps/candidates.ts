@@ -1,7 +1,7 @@
 import { isTakenUpElsewhere } from '../../node/decode.js';
 import { transitionFor } from '../../node/transitions.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import type { RolloutNode } from '../types.js';
+import type { RolloutNode } from '../node.js';
 import { isDrainedElsewhere, markNode, transition, type UpdateContext } from './driver.js';
 import { staysProtected } from './release.js';
 import { taintOfCandidate } from './soft-taints.js';

@@ -4,8 +4,9 @@ import { nodePatch } from '../../node/patch.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision, type Write } from '../../objects/write.js';
 import { closedNames } from '../gates/closing.js';
+import type { RolloutNode } from '../node.js';
 import { hasSlot } from '../observe/nodes.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutContext } from '../types.js';
 import type { UpdateContext } from './driver.js';
 import type { Selection } from './select.js';
 

@@ -10,7 +10,8 @@ import { leftAttached, leftInUse } from '../../drain/volumes.js';
 import type { Attempt } from '../../node/attempt.js';
 import { findCondition, own, podName } from '../../objects/helpers.js';
 import { isoTime, isTimeoutStated, timeoutOf } from '../../objects/time.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
 
 /** The longest wait for volumes after a drain's deadline. A node that is down may never report that they are gone. */
 const detachMilliseconds = 2 * 60_000;

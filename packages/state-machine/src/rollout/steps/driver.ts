@@ -6,7 +6,8 @@ import { nodePatch } from '../../node/patch.js';
 import { type Effect, type NodeEvent, transitionFor } from '../../node/transitions.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { decide, type Decision, type DecisionKind, type Write } from '../../objects/write.js';
-import type { Driver, RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutNode } from '../node.js';
+import type { Driver, RolloutContext } from '../types.js';
 
 /** What a node's success is worth. */
 export type Success =

@@ -4,8 +4,9 @@ import { taintOfUpdate } from '../../node/taints.js';
 import { type Effect, transitionFor } from '../../node/transitions.js';
 import { nameOf } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
+import type { RolloutNode } from '../node.js';
 import { isCompared, isFitForRelease } from '../observe/nodes.js';
-import type { RolloutContext, RolloutNode } from '../types.js';
+import type { RolloutContext } from '../types.js';
 import { markNode, mirror, type UpdateContext } from './driver.js';
 
 /** Returns a node to service once the driver has stored its success: our marks, our cordon and our autoscaler annotation go. */

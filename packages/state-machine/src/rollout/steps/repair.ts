@@ -1,8 +1,8 @@
 import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere, readyMarkSince } from '../../node/decode.js';
 import type { Effect } from '../../node/transitions.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { hasSlot, isByPerson } from '../observe/nodes.js';
-import type { RolloutNode } from '../types.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { hasSlot } from '../observe/nodes.js';
 import { markNode, type UpdateContext } from './driver.js';
 
 /** Undoes what others did to a node that we drive: a stale ready mark, a lost cordon or label, or a cordon of ours without a slot. */

@@ -13,16 +13,17 @@ import type { Write } from '../../objects/write.js';
 import { answerLifetime } from '../gates/calls/checks.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
 import { winsTie } from '../gates/control-plane.js';
-import { callerBlocker, requestGate } from '../gates/gates.js';
+import { callerBlocker } from '../gates/gate.js';
+import { requestGate } from '../gates/gates.js';
 import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
-import { isByPerson } from '../observe/nodes.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
-import type { Pool, RolloutNode, Starts } from '../types.js';
+import type { Pool, Starts } from '../types.js';
 import { isDrainedElsewhere, markNode, type UpdateContext } from './driver.js';
 
 /** A slot that is granted now, with the write that claims its node. */

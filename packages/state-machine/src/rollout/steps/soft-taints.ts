@@ -1,8 +1,8 @@
 import type { TaintEffect } from '../../node/encode.js';
 import { hasSoftTaint, hasTaintOfRollout, taintOwnerOf } from '../../node/soft-taint.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
+import type { RolloutNode } from '../node.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { RolloutNode } from '../types.js';
 import { markNode, type UpdateContext } from './driver.js';
 
 /** Whether the rollout is going to drain the node. A hold, a pause or a manual pool only delays that, so such nodes keep the taint. */

@@ -6,8 +6,7 @@ import { transitionFor } from '../../node/transitions.js';
 import { timeoutOf } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { quorumBlocker } from '../gates/control-plane.js';
-import { isByPerson } from '../observe/nodes.js';
-import type { RolloutNode } from '../types.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 

@@ -3,7 +3,7 @@ import { rolloutOfNodes } from '../../../src/drivers/nodes/driver.js';
 import { forecastConductor, planConductor, resolvePolicy } from '../../../src/index.js';
 import { forecastInput } from '../../../src/rollout/forecast/input.js';
 import { simulate } from '../../../src/rollout/forecast/simulate.js';
-import type { Gate } from '../../../src/rollout/types.js';
+import type { Gate } from '../../../src/index.js';
 import { at, candidate, ManualPool, type NodeFacts } from '../../support/manual-pool.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 

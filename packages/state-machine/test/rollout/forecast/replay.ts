@@ -8,7 +8,7 @@ import { closingTimes } from '../../../src/rollout/gates/closing.js';
 import { assume, type Assumed, type RolloutAssumptions } from '../../../src/rollout/forecast/assumptions.js';
 import { ForecastRecorder, nextChance } from '../../../src/rollout/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/rollout/forecast/types.js';
-import { nodeInState } from '../../../src/rollout/observe/nodes.js';
+import { nodeInState } from '../../../src/rollout/node.js';
 import { verdictBlocker } from '../../../src/rollout/observe/tracks.js';
 import { minReadyWaits } from '../../../src/rollout/gates/limit.js';
 import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';

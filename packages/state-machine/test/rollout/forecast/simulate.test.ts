@@ -2,7 +2,7 @@ import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '../../../src/index.js';
 import { rulesOf } from '../../../src/policy/rules.js';
-import { nodeInState } from '../../../src/rollout/observe/nodes.js';
+import { nodeInState } from '../../../src/rollout/node.js';
 import { simulate as simulateNodes } from '../../../src/rollout/forecast/simulate.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';

@@ -5,7 +5,7 @@ import { nameOf } from '../../../src/objects/helpers.js';
 import { mergePatch } from '../../../src/objects/merge.js';
 import type { PoolPolicy } from '../../../src/policy/policy.js';
 import { rulesOf } from '../../../src/policy/rules.js';
-import { nodeInState } from '../../../src/rollout/observe/nodes.js';
+import { nodeInState } from '../../../src/rollout/node.js';
 import { healthyPod, recovered } from '../../../src/rollout/forecast/assumptions.js';
 import { type BudgetModel, modelBudgets } from '../../../src/rollout/forecast/budgets.js';
 import { workloadOf } from '../../../src/rollout/observe/pods.js';

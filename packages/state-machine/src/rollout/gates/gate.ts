@@ -1,0 +1,40 @@
+// What a gate is, and how a list of them is applied.
+import { isRecord, type Node, type Pod, requireTimestamp } from '@gardener-inplace/api';
+import { type Blocker, blockerOf, type Cause } from '../../objects/blocker.js';
+import { nameOf } from '../../objects/helpers.js';
+
+/** What a gate knows beside the node. To check something outside the cluster, fetch it first and let the gate read the answer. */
+export interface GateFacts {
+  /** The pods on the node. */
+  readonly pods: readonly Pod[];
+  /** RFC 3339. */
+  readonly now: string;
+}
+
+/**
+ * Says why a node must not start its update now, or returns undefined. It must be synchronous. It does not stop an update that has begun.
+ *
+ * @example const backup: Gate = (node) => (node.metadata?.labels?.['backup'] ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
+ */
+export type Gate<Facts extends GateFacts = GateFacts> = (node: Node, facts: Facts) => Omit<Cause<string>, 'action'> | undefined;
+
+/** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
+export function callerBlocker(gates: readonly Gate[], node: Node, { pods, now }: GateFacts): Blocker | undefined {
+  const found: unknown = firstOf(gates, node, { pods, now });
+  if (found === undefined) return undefined;
+  const { code, cause, help, until } = isRecord(found) ? found : {};
+  if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))
+    throw new TypeError(`A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`);
+  return blockerOf({ code, cause, help, until: until === undefined ? undefined : requireTimestamp(until, "A gate's until") });
+}
+
+export function firstOf<Arguments extends unknown[], Result>(
+  gates: readonly ((...given: Arguments) => Result | undefined)[],
+  ...given: Arguments
+): Result | undefined {
+  for (const gate of gates) {
+    const found = gate(...given);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
