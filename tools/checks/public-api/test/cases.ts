@@ -210,6 +210,11 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
     after: 'declare const brand: unique symbol;\nexport interface Branded { readonly [brand]: 1; readonly note?: string }',
   },
   {
+    title: 'a type grows of which a union picks two parts',
+    before: "interface Pool { a: string; b: number }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
+    after: "interface Pool { a: string; b: number; c?: 1 }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
+  },
+  {
     title: 'a type has moved',
     before: 'export interface Options { readonly a: string }\nexport declare function f(options: Options): void;',
     after: 'interface Base { readonly a: string }\nexport type Options = Base;\nexport declare function f(options: Base): void;',

@@ -18,8 +18,11 @@ export function chooseCounterpart(checker: Checker, type: Type, candidates: read
   const alike = candidates.filter((candidate) => kindOf(checker, candidate) === kind && agree(checker, type, candidate));
   if (alike.length < 2) return alike[0];
   const name = nameOf(type);
+  const named = alike.filter((candidate) => name !== undefined && nameOf(candidate) === name);
   return (
-    alike.find((candidate) => name !== undefined && nameOf(candidate) === name) ??
+    // Two uses of one generic type, such as `Pick`, have the same name.
+    [...named, ...alike].find((candidate) => keysOf(checker, candidate) === keysOf(checker, type)) ??
+    named[0] ??
     alike.find((candidate) => checker.isTypeAssignableTo(type, candidate)) ??
     alike.find((candidate) => checker.isTypeAssignableTo(candidate, type)) ??
     alike.toSorted((a, b) => shared(checker, type, b) - shared(checker, type, a))[0]
@@ -30,6 +33,15 @@ const nameOf = (type: Type): string | undefined => {
   const name = (type.getAliasSymbol() ?? type.getSymbol())?.name;
   return name?.startsWith('__') === true ? undefined : name;
 };
+
+const keysOf = (checker: Checker, type: Type): string =>
+  [
+    checker.getIndexInfosOfType(type).length,
+    ...checker
+      .getPropertiesOfType(type)
+      .map(({ name }) => name)
+      .sort(),
+  ].join();
 
 const shared = (checker: Checker, type: Type, candidate: Type): number => {
   const names = new Set(checker.getPropertiesOfType(candidate).map(({ escapedName }) => escapedName));
