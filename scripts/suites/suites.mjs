@@ -71,13 +71,13 @@ export const suites = [
   },
   {
     name: 'e2e',
-    after: '`declared-features`, `admission`, `simulation`, checks',
-    command: 'npm run e2e -- declared-features manifests webhook-down prometheus life --require',
+    after: '`declared-features`, `admission`, `simulation`, checks, conditions',
+    command: 'npm run e2e -- declared-features manifests webhook-down prometheus helm-wait life --require',
     builds: [controlPlane],
   },
   {
     name: 'manual',
-    after: 'docs/{install,webhook,operate}.md, metrics',
+    after: 'docs/{install,webhook,operate}.md, metrics, alerts',
     command: 'npm run docs -- --only real-cluster',
     builds: [controlPlane],
   },

@@ -53,11 +53,21 @@ export function findSupplies(root: string, etcd: string, report: (line: string) 
     }
     await writeScriptImages(root, etcd, scratch, join(draft, 'images'));
     await copyFile(join(scratch, versions.new, 'bin/kubectl'), join(draft, 'bin/kubectl'));
-    await copyFile(join(await download(`kubernetes-helm=${helmVersion}`, join(scratch, 'helm')), 'helm'), join(draft, 'bin/helm'));
+    await copyFile(await findHelm(), join(draft, 'bin/helm'));
     await rm(scratch, { recursive: true });
     // apt reads as a user of its own.
     await chmod(draft, 0o755);
   });
+}
+
+/** The program. It is downloaded once. */
+export async function findHelm(): Promise<string> {
+  const folder = await cached(`helm-${helmVersion}`, async (draft) => {
+    const scratch = join(draft, 'scratch');
+    await copyFile(join(await download(`kubernetes-helm=${helmVersion}`, scratch), 'helm'), join(draft, 'helm'));
+    await rm(scratch, { recursive: true });
+  });
+  return join(folder, 'helm');
 }
 
 const sha256 = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
