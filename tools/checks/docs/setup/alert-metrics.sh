@@ -1,4 +1,4 @@
-# Checks that the running programs export every metric that the alerts of docs/operate.md use.
+# Checks that the running programs export every metric that the alerts of examples/alerts.yaml use.
 source "$REPO/tools/checks/docs/setup/programs.sh"
 
 echo '{ namespace: shoot--dev--demo, probePort: 0 }' > scraped-controller.yaml
@@ -11,7 +11,7 @@ ports=("$(port_of controller.log '"url"')" "$(port_of webhook.log 'Probes starte
 
 scrape='for (const port of process.argv.slice(1)) console.log(await (await fetch(`http://127.0.0.1:${port}/metrics`)).text())'
 is_exported() { [[ $(node --input-type=module -e "$scrape" "${ports[@]}") == *"$1"* ]]; }
-names=$(grep -oE '\w+_\w+\{' alerts.yaml | tr -d '{' | sort -u)
+names=$(grep -oE 'gardener_inplace_\w+|\w+_\w+\{' alerts.yaml | tr -d '{' | sort -u)
 for name in $names; do eventually is_exported "# TYPE $name "; done
 leader=$(grep -o 'leader_election_master_status{[^}]*}' alerts.yaml)
 eventually is_exported "$leader 1"

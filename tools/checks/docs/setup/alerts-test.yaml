@@ -1,4 +1,4 @@
-# Unit tests for the alerts of docs/operate.md, run by promtool.
+# Unit tests for examples/alerts.yaml, run by promtool.
 rule_files: [alerts.yaml]
 tests:
   - name: a healthy rollout with conflicts, refused evictions and one webhook replica down raises no alert
@@ -166,3 +166,23 @@ tests:
         eval_time: 26h
         exp_samples:
           - { labels: '{alertname="InPlaceRolloutWaiting", job="inplace-conductor-blocked"}', value: 1 }
+
+  - name: a pool of the controller that needs a person raises one alert, whether or not other nodes are rolling
+    interval: 1m
+    input_series:
+      - series: gardener_inplace_rollout_needs_person{pool="rolling"}
+        values: 1+0x20
+      - series: gardener_inplace_rollout_state{pool="rolling", state="stopped"}
+        values: 0+0x20
+      - series: gardener_inplace_rollout_needs_person{pool="stopped"}
+        values: 1+0x20
+      - series: gardener_inplace_rollout_state{pool="stopped", state="stopped"}
+        values: 1+0x20
+      - series: gardener_inplace_rollout_needs_person{pool="healthy"}
+        values: 0+0x20
+    promql_expr_test:
+      - expr: count by (alertname, pool) (ALERTS{alertstate="firing", pool!=""})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{alertname="InPlaceRolloutNeedsPerson", pool="rolling"}', value: 1 }
+          - { labels: '{alertname="InPlaceRolloutStopped", pool="stopped"}', value: 1 }
