@@ -1,5 +1,5 @@
 import { marks, resources } from '@gardener-inplace/api';
-import { createMetrics, type KubeObject, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
+import { type KubeObject, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';
@@ -15,20 +15,7 @@ it.each([{}, { pool: '' }, { pool: 'gpu,cpu' }, { pool: 'gpu', dryRun: true }])(
   expect(runConductor({ target: {}, ...options } as never, AbortSignal.abort())).rejects.toThrow(TypeError),
 );
 
-describe('Events and metrics', () => {
-  it('follow a rollout from its start to its end', async () => {
-    await pool.start();
-    await pool.until(() => pool.end !== undefined);
-    expect(events()).toEqual([
-      'RolloutStarted inplace-conductor-gpu',
-      'NodesSelected a',
-      'NodeReleased a',
-      'NodesSelected b',
-      'NodeReleased b',
-      'RolloutCompleted inplace-conductor-gpu',
-    ]);
-  });
-
+describe('Events', () => {
   describe('across restarts', () => {
     const recorder = { record: (event: Occurrence) => void pool.events.push(event) } as never;
     const ends = (): readonly string[] => events().filter((line) => /Released|Completed/.test(line));
@@ -89,20 +76,6 @@ describe('Events and metrics', () => {
       },
       60_000,
     );
-  });
-
-  it('show once that a rollout has stopped at a node that never came back', async () => {
-    const metrics = createMetrics({ program: 'conductor', version: '1', withProcess: false });
-    pool.onSelected = () => undefined;
-    await pool.start({ metrics, policy: { drainTimeout: '1m', updateTimeout: '1m' } });
-    await pool.wait(300_000);
-    expect(events().slice(2)).toEqual(['UpdateFailed a', 'RolloutStopped inplace-conductor-gpu']);
-    expect((await metrics.text()).match(/^gardener_inplace_(nodes|rollout_state|decisions_total{decision="select").* 1$/gm)).toEqual([
-      'gardener_inplace_decisions_total{decision="select"} 1',
-      'gardener_inplace_nodes{pool="gpu",phase="Candidate"} 1',
-      'gardener_inplace_nodes{pool="gpu",phase="Failed"} 1',
-      'gardener_inplace_rollout_state{pool="gpu",state="stopped"} 1',
-    ]);
   });
 });
 

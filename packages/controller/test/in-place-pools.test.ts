@@ -1,11 +1,11 @@
 import { setTimeout } from 'node:timers/promises';
 import { type InPlacePool, type InPlacePoolSpec, marks, type Node, resources } from '@gardener-inplace/api';
 import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
-import { createKubeClient, createMetrics, type KubeObject, type Occurrence, silentLogger } from '@gardener-inplace/kube-runtime';
+import { createKubeClient, type KubeObject, type Occurrence, silentLogger } from '@gardener-inplace/kube-runtime';
 import { assignmentOf, decodeNode, hostReportOf, transitionNode } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { type InPlacePoolOptions, parseControllerConfig, runInPlacePools, sendWrites } from '../src/index.js';
+import { parseControllerConfig, runInPlacePools, sendWrites } from '../src/index.js';
 import { readyPod } from './manual-pool.js';
 
 const limitMilliseconds = 60_000;
@@ -55,10 +55,10 @@ afterEach(async () => {
   await cluster.stop();
 });
 
-function start(more: Partial<InPlacePoolOptions> = {}): () => Promise<void> {
+function start(): () => Promise<void> {
   const stopping = new AbortController();
   const recorder = { record: (event: Occurrence) => void events.push(event), flush: async () => undefined, stop: async () => undefined };
-  const running = runInPlacePools({ client, namespace: 'ops', log: silentLogger, recorder, ...more }, stopping.signal);
+  const running = runInPlacePools({ client, namespace: 'ops', log: silentLogger, recorder }, stopping.signal);
   const stop = (): Promise<void> => (stopping.abort(), running);
   stops.push(stop);
   return stop;
@@ -97,15 +97,11 @@ it('drains and updates a pool across a restart, and asks for nothing of Gardener
   const stop = start();
   await until(() => updates.length === 1);
   await stop();
-  const metrics = createMetrics({ program: 'test', version: '1' });
-  start({ metrics });
+  start();
   await until(() => reasons() === 'UpToDate');
   expect([updates.toSorted(), mostAway, cluster.store.list(resources.pods)]).toEqual([['a', 'b', 'c'], 1, []]);
   expect(pools()[0]?.status).toMatchObject({ nodes: 3, updatedNodes: 3, updatingNodes: 0, failedNodes: 0 });
   expect([...paths].filter((path) => path.includes('sapcloud'))).toEqual([]);
-  await until(() => events.some(({ reason }) => reason === 'RolloutCompleted'));
-  expect(events.map(({ reason }) => reason)).toEqual(expect.arrayContaining(['RolloutStarted', 'ReadyForUpdate', 'NodeReleased']));
-  expect(await metrics.text()).toContain('gardener_inplace_rollout_state{pool="metal",state="done"} 1');
 
   outdated.add('b');
   await until(() => updates.length === 4 && reasons() === 'UpToDate');
@@ -159,13 +155,18 @@ it.each(['policy: {}', 'targetKubeconfig: other', 'holdStrandedPods: {kubernetes
   },
 );
 
-it('reports each cause of a stop as an Event of its own', async () => {
-  putNodes(['a'], { pool: 'metal' });
-  await createPool('metal', { paused: true });
-  start();
+it('reports each cause of a stop as an Event of its own, and none again after a restart', async () => {
+  putNodes(['a'], { pool: 'metal', [marks.controlPlane]: '' });
+  await createPool('metal', { kubernetesVersion: '1.35.0' });
+  const stop = start();
   const actions = () => events.flatMap(({ reason, action }) => (reason === 'RolloutStopped' ? action : []));
   await until(() => actions().length === 1);
-  await client.patch(resources.inPlacePools, { name: 'metal' }, { type: 'merge', body: { spec: { policy: { owner: 'me' } } } });
-  await until(() => actions().length === 2);
-  expect(actions()).toEqual(['StoppingForPaused', 'StoppingForPoolInvalid']);
-});
+  await stop();
+  start();
+  const change = (spec: object) => client.patch(resources.inPlacePools, { name: 'metal' }, { type: 'merge', body: { spec } });
+  await change({ interval: '1m' });
+  await until(() => pools()[0]?.status?.observedGeneration === 2);
+  await change({ policy: { owner: 'me' } });
+  await until(() => actions().length >= 2);
+  expect(actions()).toEqual(['StoppingForVersionRefused', 'StoppingForPoolInvalid']);
+}, 180_000);

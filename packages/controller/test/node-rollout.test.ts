@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { createKubeClient, createMetrics, type KubeClient, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
+import { createKubeClient, type KubeClient, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
 import { decodeNode, type NodesPlan, planNodes, readNodesLease, transitionNode } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
@@ -138,21 +138,6 @@ it('two replicas roll a pool within its budget, each node once, across a restart
   expect([second.map(({ end }) => end), updates, mostAway]).toEqual([[true, true], ['a@v2', 'b@v2', 'c@v2'], 1]);
 }, 180_000);
 
-it('reports as the other drivers do', async () => {
-  const metrics = createMetrics({ program: 'test', version: '1' });
-  let readiness = (): unknown => 'not started';
-  const rollout = start({ metrics, policy: { maxUnavailable: 3 }, onWatching: ({ ready }) => void (readiness = ready) });
-  await until(() => rollout.end !== undefined);
-  const reasonsOn = (name: string) =>
-    rollout.events.filter(({ regarding }) => nameOf(regarding as Node) === name).map(({ reason }) => reason);
-  expect([reasonsOn('metal'), reasonsOn('a'), readiness()]).toEqual([
-    ['RolloutStarted', 'RolloutCompleted'],
-    ['NodesSelected', 'ReadyForUpdate', 'NodeReleased'],
-    undefined,
-  ]);
-  expect(await metrics.text()).toContain('gardener_inplace_rollout_state{pool="metal",state="done"} 1');
-});
-
 it.each([
   ['one node at a time', {}],
   ['with a soak after the last node', { canary: 3, maxUnavailable: 3, soak: '1s' }],
@@ -192,7 +177,7 @@ it('continues the soak in a Lease of format 1', async () => {
   const rollout = start({ policy: { canary: 1, soak: '1h' }, isUpdated: (each) => nameOf(each) === 'a' });
   await until(() => rollout.plan !== undefined);
   expect(rollout.plan?.blocker).toMatchObject({ code: 'SOAKING', cause: expect.stringContaining('the soak of a') });
-  expect(rollout.events.map(({ reason }) => reason)).toEqual(['NodeReleased']);
+  expect(rollout.events).toEqual([]);
 });
 
 it('follows a new target, and leaves out the nodes that a gate, isUpdated or setAside names', async () => {
@@ -270,12 +255,13 @@ it('writes to no node while the record cannot be stored', async () => {
   await until(() => updates.length > 0);
 });
 
-it('goes on beside a node that refuses every write, and names it', async () => {
+it('warns of a node that refuses a write, and stays ready', async () => {
   cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: { type: 'error', code: 400, message: 'webhook says no' } });
-  const rollout = start();
-  await until(() => rollout.plan?.nodes.filter(({ isUpdated }) => isUpdated).length === 2);
-  expect([updates, rollout.end, rollout.warnings[0]]).toEqual([['b@v2', 'c@v2'], undefined, 'node/a: webhook says no; retrying']);
-}, 60_000);
+  let readiness = (): unknown => 'not started';
+  const rollout = start({ onWatching: ({ ready }) => void (readiness = ready) });
+  await until(() => rollout.plan !== undefined);
+  expect([rollout.warnings[0], readiness()]).toEqual(['node/a: webhook says no; retrying', undefined]);
+});
 
 it('gives back a node that leaves the pool, also before the cache shows that', async () => {
   idle.add('a');

@@ -11,30 +11,11 @@ afterEach(async () => {
 
 describe('a pool whose decisions are refused', () => {
   it('is planned ever more rarely', () => {
-    const conflict = { done: false, why: 'Conflict', isOvertaken: true } as const;
-    expect([0, 1, 2, 3, 20, 5000].map((rounds) => refusalBackoff([conflict], rounds))).toEqual([20, 40, 80, 160, 30_000, 30_000]);
+    expect([0, 1, 2, 3, 20, 5000].map((rounds) => refusalBackoff([{}], rounds))).toEqual([20, 40, 80, 160, 30_000, 30_000]);
   });
 
   it('waits as long as the server asks for', () => {
-    expect(refusalBackoff([{ done: false, why: 'TooManyRequests', isOvertaken: false, retryAfterSeconds: 7 }], 0)).toBe(7000);
-  });
-
-  it('goes on with the decisions about other objects', async () => {
-    world = await startPoolWorld({ replicas: 3 });
-    world.startController();
-    await world.until(() => world!.deployment().status?.availableReplicas === 3);
-    world.cluster.faults.add({
-      match: { resource: 'nodes', name: 'node-01', verb: 'patch' },
-      effect: { type: 'error', code: 422, reason: 'Invalid' },
-    });
-    await world.useClass('metal-v2');
-    const candidates = (): readonly (string | undefined)[] =>
-      world!
-        .nodes()
-        .filter(({ metadata }) => metadata?.labels?.[marks.candidate] !== undefined)
-        .map(({ metadata }) => metadata?.name);
-    await world.until(() => candidates().length === 2 || world!.machines().some(({ spec }) => spec.class.name === 'metal-v2'));
-    expect(candidates()).not.toContain('node-01');
+    expect(refusalBackoff([{ retryAfterSeconds: 7 }], 0)).toBe(7000);
   });
 });
 

@@ -25,14 +25,14 @@ const settleMilliseconds = 100;
  */
 export async function runInPlacePools(options: InPlacePoolOptions, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
   requireOptions('runInPlacePools', options, ['client', 'namespace', 'log']);
-  const { client, log, clock = systemClock, metrics, onWatching } = options;
+  const { client, log, clock = systemClock, metrics, recorder, onWatching } = options;
   // One pool at a time, so that each plan sees the slots that the others have stored.
   const loop = createLoop({
-    ...{ target: client, log, clock, metrics, onWatching, settleMilliseconds },
+    ...{ target: client, log, clock, metrics, recorder, onWatching, settleMilliseconds },
     readPod: createPlanPodReader(undefined),
     onVolumesRefused: (error) => log.warn({ err: error }, 'Cannot list PersistentVolumes; pods that are tied to a node are not noticed'),
   });
   const pools = createInformer<InPlacePool>(client, resources.inPlacePools, { onFailure: loop.onWatchFailure });
   loop.addCache('pools', resources.inPlacePools.plural, pools);
-  await loop.run(createInPlacePoolDriver(loop, pools, options), signal, cancelled);
+  await loop.run(createInPlacePoolDriver(loop, pools, options.namespace), signal, cancelled);
 }

@@ -1,28 +1,20 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { findCondition, isControlPlaneNode, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
-import { type EventRecorder, type Informer, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
+import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime';
 import {
-  awaitedWorkloads,
   type CheckedObject,
-  type Decision,
   evictedWorkloads,
   type InPlacePoolSnapshot,
   planInPlacePool,
   planOrphanedNodes,
+  type PoolStatus,
 } from '@gardener-inplace/state-machine';
 import { reviewInPlacePool } from '@gardener-inplace/validation';
-import type { Answers } from '../calls/runner.js';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
-import { type Driver, nothingToDo, type Plan } from '../loop/driver.js';
-import { recordEvents } from '../loop/events.js';
+import { type Driver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
 import type { Loop } from '../loop/loop.js';
 import { workloadsAround } from '../loop/workloads.js';
 import { createStatusWriter } from './status.js';
-
-interface Options {
-  readonly namespace: string;
-  readonly recorder?: EventRecorder | undefined;
-}
 
 /** Key in the work queue of the nodes whose pool was deleted. No pool can have it. */
 const orphansKey = 'nodes of deleted pools';
@@ -33,37 +25,42 @@ const behindMilliseconds = 1000;
 
 const isComplete = (pool: InPlacePool): boolean => findCondition(pool, 'Complete')?.status === 'True';
 
+function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
+  const [complete, blocked] = [findCondition(pool, 'Complete'), findCondition(pool, 'Blocked')];
+  return {
+    status,
+    regarding: { apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata: pool.metadata ?? {} },
+    stored: () => ({
+      isRunning: complete?.status === 'False',
+      cause: blocked?.status === 'True' ? blocked.reason : undefined,
+      areFailuresKnown: pool.status?.failedNodes === status.counts.failed,
+    }),
+  };
+}
+
 /** Drives the InPlacePools of a cluster, with `planInPlacePool`. */
-export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>, { namespace, recorder }: Options): Driver {
+export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>, namespace: string): Driver {
   const { target, caches, clock } = loop;
-  const status = createStatusWriter(loop, cache, recorder);
+  const status = createStatusWriter(clock, cache);
   const rolling = (): readonly string[] => cache.list().flatMap((pool) => (isComplete(pool) ? [] : nameOf(pool)));
   // Pools depend on each other through `after`, shared nodes and the control plane.
   follow(cache, loop.enqueue, { poolsOf: (pool) => [nameOf(pool), ...cache.list().map(nameOf), orphansKey] });
 
-  const stepOf = (decision: Decision, nodes: readonly Node[], onApplied?: () => void) => ({
-    ...decision,
-    onApplied() {
-      if (recorder !== undefined) recordEvents(recorder, decision, { deployments: [], machineSets: [], machines: [], nodes });
-      onApplied?.();
-    },
-  });
-
-  function planOrphans(): Plan {
-    const decisions = planOrphanedNodes(caches.nodes.list(), cache.list(), new Date(clock.now()));
-    const nodes = valuesOf(caches.nodes.list());
-    return { begin: () => decisions.map((each) => stepOf(each, nodes)), end: () => (decisions.length > 0 ? 0 : undefined) };
+  function planOrphans({ facts }: Pass): Plan {
+    const { now, unwritable } = facts();
+    const nodes = caches.nodes.list().filter((node) => !Object.hasOwn(unwritable, nameOf(node)));
+    return { begin: () => planOrphanedNodes(nodes, cache.list(), now), end: ({ applied }) => (applied.length > 0 ? 0 : undefined) };
   }
 
-  async function plan(key: string, signal: AbortSignal): Promise<Plan> {
-    if (key === orphansKey) return planOrphans();
+  async function plan(key: string, pass: Pass): Promise<Plan> {
+    const { signal } = pass;
+    if (key === orphansKey) return planOrphans(pass);
     // Read first: the caches must not change between the following lines.
     const serverVersion = cache.get(key)?.spec.kubernetesVersion === undefined ? undefined : await readServerVersion(target, { signal });
-    const [pool, pools, now, answers] = [cache.get(key), cache.list(), new Date(clock.now()), loop.calls.answers(key)];
+    const [pool, pools, { now: _, ...facts }] = [cache.get(key), cache.list(), pass.facts()];
     if (pool === undefined) {
       status.forget(key);
-      loop.calls.follow(key, [], answers);
-      return nothingToDo();
+      return poolIsGone();
     }
     if (status.isBehind()) return nothingToDo(behindMilliseconds);
     const nodes = valuesOf(caches.nodes.list());
@@ -71,19 +68,18 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     const evicted = pool.spec.policy?.['waitForPods'] === true ? evictedWorkloads({ record: pool.status?.record }) : undefined;
     const { pods, budgets, volumes } = workloadsAround(caches, new Set(around.map(nameOf)), evicted);
     const review = reviewInPlacePool(pool, { pools, nodes, namespace, serverVersion });
-    const snapshot = { pool, pools, nodes, pods, budgets, volumes, review, answers, evictions: loop.evictions.answers(now) };
-    return planOf(snapshot, { now, answers, signal });
+    return planOf({ pool, pools, nodes, pods, budgets, volumes, review, ...facts }, pass);
   }
 
   async function planOf(
     snapshot: InPlacePoolSnapshot & { readonly nodes: readonly Node[]; readonly pods: ReturnType<typeof workloadsAround>['pods'] },
-    pass: { readonly now: Date; readonly answers: Answers; readonly signal: AbortSignal },
+    pass: Pass,
   ): Promise<Plan> {
     const { pool, nodes, pods } = snapshot;
-    const replicas = await readReplicas(target, awaitedWorkloads({ record: pool.status?.record, pods }), { signal: pass.signal });
-    const found = planInPlacePool({ ...snapshot, replicas }, pass.now);
+    const replicas = await pass.replicas({ record: pool.status?.record, pods });
+    const found = planInPlacePool({ ...snapshot, replicas }, pass.facts().now);
     const { decisions, calls = [], requeueAfter } = found;
-    const write = status.plan(pool, found);
+    const write = status.plan(pool, found.status);
     return {
       reliesOn: {
         // A plan that changes nothing trusts nothing.
@@ -93,12 +89,11 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
           return planOf({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
         },
       },
-      begin: () => [...write.steps, ...decisions.map((each) => stepOf(each, nodes, () => status.decided(pool, each)))],
-      end() {
-        if (write.isStored()) loop.calls.follow(nameOf(pool), calls, pass.answers);
-        // A refused eviction changes no object, but the next plan has to see it.
-        return decisions.length > 0 ? 0 : Math.min(write.delay ?? Infinity, requeueAfter ?? Infinity);
-      },
+      view: () => viewOf(pool, found.poolStatus),
+      calls: () => calls,
+      begin: () => [...write.steps, ...decisions],
+      // A refused eviction changes no object, but the next plan has to see it.
+      end: ({ applied }) => (applied.some((step) => !write.steps.includes(step)) ? 0 : Math.min(write.delay, requeueAfter ?? Infinity)),
     };
   }
 

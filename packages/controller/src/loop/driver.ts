@@ -1,5 +1,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import type { CheckedObject, Decision } from '@gardener-inplace/state-machine';
+import type { KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
+import type { awaitedWorkloads, Call, CheckedObject, Decision, EvictionAnswer, PoolStatus } from '@gardener-inplace/state-machine';
+import type { Answers } from '../calls/runner.js';
 import type { LiveRead } from './live-nodes.js';
 import type { Refusal } from './perform.js';
 
@@ -12,28 +14,80 @@ export interface Driver {
   /** The pools that a change of a disruption budget may affect. */
   poolsOfBudget(budget: CheckedObject<PodDisruptionBudget>): readonly string[];
   /** Plans a pool. A rejection is retried with a backoff. */
-  plan(pool: string, signal: AbortSignal): Promise<Plan>;
+  plan(pool: string, pass: Pass): Promise<Plan>;
+  /** Called after each step that was sent, unless the driver does without it. */
+  onStep?(step: Step, refusal: Refusal | undefined): void;
   /** Called when a plan could not be made or applied, or a list or watch has failed. The loop retries either. */
   onFailure?(error: unknown, source: 'reconcile' | 'first-list' | 'watch'): void;
+}
+
+/** What the loop adds to one reconcile. */
+export interface Pass {
+  readonly signal: AbortSignal;
+  /** The first call takes them, and later ones return the same. */
+  readonly facts: () => Facts;
+  /** Reads the wanted replicas of the workloads that a record waits for. */
+  readonly replicas: (holder: Parameters<typeof awaitedWorkloads>[0]) => ReturnType<typeof readReplicas>;
+}
+
+/** The time, and the fields of every planner's snapshot that no object holds. */
+export interface Facts {
+  readonly now: Date;
+  readonly evictions: Readonly<Record<string, EvictionAnswer>>;
+  readonly answers: Answers;
+  readonly unwritable: Readonly<Record<string, string>>;
 }
 
 /** What a driver wants to do with a pool now. */
 export interface Plan {
   /** The nodes that the plan trusts, and how to plan again with what the server says about them. */
   readonly reliesOn?: { readonly nodes: readonly string[]; replan(live: LiveRead): Promise<Plan> };
+  /** For Events and metrics. Default: they stay as they are. */
+  readonly view?: (() => PoolView) | 'gone' | undefined;
+  /** The checks and hooks that are due. It is asked only once the record is stored. Undefined leaves the running ones alone. */
+  calls?(): readonly Call[] | undefined;
   /** Called once, and only on the plan that is applied. */
   begin(): readonly Step[];
   /** Called after the steps. Returns the milliseconds after which to plan again, which a backoff replaces if a step was refused. */
-  end(refusals: readonly Refusal[]): Promise<number | undefined> | number | undefined;
+  end(outcome: Outcome): Promise<number | undefined> | number | undefined;
+}
+
+/** A pool as one plan sees it. */
+export interface PoolView {
+  readonly status: PoolStatus;
+  /** The object that gets the Events of the pool. */
+  readonly regarding: KubeObject | undefined;
+  /** What the stored objects show to be reported already, so that a restart repeats few Events. `cause` is a condition's reason. */
+  readonly stored: () => {
+    readonly isRunning?: boolean | undefined;
+    readonly away?: readonly string[] | undefined;
+    readonly cause?: string | undefined;
+    readonly areFailuresKnown?: boolean;
+  };
+  /** Whether another program returns the nodes to service, so that no decision stands for that. */
+  readonly isReleasedByOthers?: boolean;
+}
+
+interface Outcome {
+  readonly applied: readonly Step[];
+  readonly isRefused: boolean;
 }
 
 /** Writes that are sent in order, up to the first refusal. */
 export interface Step extends Omit<Decision, 'reliesOn'> {
   /** Whether a refusal drops the steps after this one. Default: they are independent of it. */
   readonly isRequired?: boolean;
-  onApplied(): void;
-  onRefused?(refusal: Refusal): void;
+  /** Whether it stores the pool's record. Calls and the Events of the pool wait for that. */
+  readonly isRecord?: boolean;
+  /** The object of its Event, if that is not a node. */
+  readonly regarding?: () => KubeObject | undefined;
+  onApplied?(): void;
+  /** Whether the next plans do without the step. Its refusal then does not count against a node. */
+  doesWithout?(refusal: Refusal): boolean;
 }
 
 /** A plan without writes. */
 export const nothingToDo = (requeueAfter?: number): Plan => ({ begin: () => [], end: () => requeueAfter });
+
+/** The plan for a pool that no longer exists. Its calls end and its alerts resolve. */
+export const poolIsGone = (requeueAfter?: number): Plan => ({ ...nothingToDo(requeueAfter), view: 'gone', calls: () => [] });

@@ -1,20 +1,21 @@
-import type { Node } from '@gardener-inplace/api';
-import { nameOf } from '@gardener-inplace/api/helpers';
-import type { EventRecorder, KubeObject, Occurrence } from '@gardener-inplace/kube-runtime';
-import { type Decision, type DecisionKind, decodeNode, type PoolSnapshot } from '@gardener-inplace/state-machine';
+// The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events may be lost; `explain`
+// does not depend on them.
+import type { EventRecorder, KubeObject } from '@gardener-inplace/kube-runtime';
+import type { DecisionKind, PoolStatus } from '@gardener-inplace/state-machine';
+import type { ClusterCaches } from './cluster-caches.js';
+import type { PoolView, Step } from './driver.js';
 
-interface Wording {
-  readonly reason: string;
-  readonly action: string;
-  readonly type?: 'Warning';
+interface Reported {
+  readonly isRunning: boolean;
+  readonly away: readonly string[] | undefined;
+  readonly failed: readonly string[];
+  readonly cause: string | undefined;
 }
 
-/** A decision, or a change of state that no single decision stands for. */
-export type Occasion = DecisionKind | 'failed' | 'unwritable' | 'stopped' | 'completed';
+type Occasion = DecisionKind | 'started' | 'failed' | 'unwritable' | 'stopped' | 'completed';
 
-/** The Events of all drivers. Changes of sizes, records and status would only be noise. */
-const wordings: Partial<Readonly<Record<Occasion, Wording>>> = {
-  start: { reason: 'RolloutStarted', action: 'Updating' },
+/** Changes of sizes, records and status would only be noise. */
+const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; readonly action: string; readonly type?: 'Warning' }>>> = {
   select: { reason: 'NodesSelected', action: 'Selecting' },
   'give-up': { reason: 'DrainGivenUp', action: 'Draining', type: 'Warning' },
   'mark-ready': { reason: 'ReadyForUpdate', action: 'Draining' },
@@ -26,45 +27,74 @@ const wordings: Partial<Readonly<Record<Occasion, Wording>>> = {
   'create-machine': { reason: 'MachineCreated', action: 'Scaling' },
   replace: { reason: 'FailedMachineDeleted', action: 'Repairing', type: 'Warning' },
   'delete-surplus': { reason: 'MachineDeleted', action: 'Scaling' },
+  started: { reason: 'RolloutStarted', action: 'Updating' },
   failed: { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' },
   unwritable: { reason: 'NodeUnwritable', action: 'Updating', type: 'Warning' },
   stopped: { reason: 'RolloutStopped', action: 'Updating', type: 'Warning' },
   completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };
 
-/** Records an Event if the occasion has one. Events may be lost; `explain` does not depend on them. */
-export function recordEvent(
-  recorder: EventRecorder | undefined,
-  occasion: Occasion,
-  regarding: Occurrence['regarding'],
-  note: string,
-  action?: string,
-): void {
-  const wording = wordings[occasion];
-  if (wording !== undefined) recorder?.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note });
+/** A rollout ends without its held nodes, but not with a pause or while a person selects the nodes. */
+export const isOver = ({ state, blocker }: PoolStatus): boolean =>
+  state === 'done' || (state === 'held' && blocker?.code !== 'PAUSED' && blocker?.code !== 'MANUAL');
+
+const namesOf = ({ nodes }: PoolStatus, ...states: readonly string[]): readonly string[] =>
+  nodes.filter(({ state }) => states.includes(state)).map(({ name }) => name);
+
+const hasCandidates = ({ nodes }: PoolStatus): boolean => nodes.some(({ phase }) => phase !== 'Idle');
+
+/** An end that happened before this process began is reported by the write that replaces the record, and so only once. */
+function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): Reported {
+  const { isRunning = hasCandidates(status), away, cause, areFailuresKnown } = stored();
+  const failed = areFailuresKnown ? namesOf(status, 'failed') : [];
+  if (steps.some(({ isRecord }) => isRecord)) return { isRunning, away, failed, cause };
+  return { isRunning: !isOver(status) && (isRunning || hasCandidates(status)), away: [], failed, cause };
 }
 
-/** Records a decision of `planPool` on its object. */
-export function recordEvents(recorder: EventRecorder, { kind, subject, why }: Decision, snapshot: PoolSnapshot): void {
-  const regarding = subjectOf(subject, snapshot);
-  if (regarding === undefined) return;
-  const failure = kind === 'acknowledge' ? failureOf(regarding as Node) : undefined;
-  recordEvent(recorder, failure === undefined ? kind : 'failed', regarding, failure ?? why);
-}
+export type PoolEvents = ReturnType<typeof createPoolEvents>;
 
-/** The agent's report, or undefined if the update did not fail. */
-function failureOf(node: Node): string | undefined {
-  const { phase, marks } = decodeNode(node);
-  return phase === 'Failed' ? (marks.failureMessage ?? 'the agent does not say why') : undefined;
-}
+/** The Events of one pool. Its state is safe to lose. */
+export function createPoolEvents(pool: string, recorder: EventRecorder, { nodes }: Pick<ClusterCaches, 'nodes'>) {
+  let reported: Reported | undefined;
+  let lastStatus: PoolStatus | undefined;
+  function record(occasion: Occasion, regarding: KubeObject | undefined, note: string, action?: string): void {
+    const wording = wordings[occasion];
+    if (wording && regarding) recorder.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note });
+  }
+  // A node that is lost has only its name.
+  const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });
 
-function subjectOf(subject: string, { deployments, machineSets, machines, nodes }: PoolSnapshot): KubeObject | undefined {
-  const [kind, name] = subject.split('/');
-  const tables: Readonly<Record<string, readonly KubeObject[]>> = {
-    MachineDeployment: deployments,
-    MachineSet: machineSets,
-    Machine: machines,
-    Node: nodes,
+  return {
+    decided({ kind, subject, why, regarding }: Step): void {
+      if (!subject.startsWith('Node/')) return record(kind, regarding?.(), why);
+      const node = subject.slice('Node/'.length);
+      // A canary is released a second time after its soak. Without a Machine, a move only notes the node's target.
+      const isBack = kind === 'release' && lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');
+      if (!isBack && kind !== 'move') record(kind, nodeNamed(node), why);
+    },
+
+    unwritable: (node: string, cause: string): void =>
+      record('unwritable', nodeNamed(node), `the update of pool ${pool} cannot finish: ${cause}`),
+
+    planned(view: PoolView, steps: readonly Step[]): void {
+      const { status, regarding } = view;
+      const { needsPerson, blocker } = status;
+      const before = reported ?? reportedEarlier(view, steps);
+      const isRunning = !isOver(status) && (before.isRunning || hasCandidates(status) || steps.some(({ kind }) => kind === 'candidate'));
+      const cause = needsPerson?.code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
+      if (isRunning && !before.isRunning) record('started', regarding, `the update of pool ${pool} has started`);
+      for (const { name, state, detail = 'the update failed' } of status.nodes) {
+        if (state === 'failed' && !before.failed.includes(name)) record('failed', nodeNamed(name), detail);
+        if (state === 'done' && before.away?.includes(name)) record('release', nodeNamed(name), 'the node is back in service');
+      }
+      // Events with the same action become a series, which keeps its first note.
+      if (needsPerson && cause !== before.cause)
+        record('stopped', regarding, `${needsPerson.code}: ${needsPerson.detail}`, `StoppingFor${cause}`);
+      if (!isRunning && before.isRunning)
+        record('completed', regarding, blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
+      const away = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
+      lastStatus = status;
+      reported = { isRunning, away, failed: namesOf(status, 'failed'), cause };
+    },
   };
-  return tables[kind ?? '']?.find((object) => nameOf(object) === name);
 }

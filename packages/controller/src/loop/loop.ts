@@ -2,6 +2,7 @@ import { resources } from '@gardener-inplace/api';
 import {
   type Clock,
   createWorkQueue,
+  type EventRecorder,
   type Informer,
   informerCheck,
   isKubeError,
@@ -9,16 +10,18 @@ import {
   type KubeObject,
   type Logger,
   type Metrics,
+  type ReconcileContext,
   type ReconcileReport,
   runController,
 } from '@gardener-inplace/kube-runtime';
-import { createPoolCalls, type PoolCallOptions, type PoolCalls } from '../calls/pool-calls.js';
+import { createPoolCalls, type PoolCallOptions } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
-import { type ClusterCaches, createClusterCaches, type Enqueue, followCluster } from './cluster-caches.js';
+import { type ClusterCaches, createClusterCaches, createWatchCheck, type Enqueue, followCluster } from './cluster-caches.js';
 import type { Driver } from './driver.js';
-import { createEvictionMemory, type EvictionMemory } from './eviction-memory.js';
+import { createPoolEvents } from './events.js';
+import { createEvictionMemory } from './eviction-memory.js';
 import { createPoolWrites } from './own-writes.js';
-import { createPoolMetrics, type PoolMetrics } from './pool-metrics.js';
+import { createPoolMetrics } from './pool-metrics.js';
 import { createReconciler } from './reconcile.js';
 
 export interface LoopOptions {
@@ -31,6 +34,7 @@ export interface LoopOptions {
   readonly log: Logger;
   readonly clock: Clock;
   readonly metrics?: Metrics | undefined;
+  readonly recorder?: EventRecorder | undefined;
   /** Maximum number of pools reconciled at the same time. Default: 1. */
   readonly concurrency?: number | undefined;
   /** How long to collect changes before planning. Default: only those of budgets, and of pods on schedulable nodes, are collected. */
@@ -49,9 +53,6 @@ export interface LoopOptions {
 /** The loop that rolls out pools of any kind. A driver is built on it, and then passed to `run`. */
 export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   readonly caches: ClusterCaches;
-  readonly evictions: EvictionMemory;
-  readonly calls: PoolCalls;
-  readonly metrics: PoolMetrics | undefined;
   readonly enqueue: Enqueue;
   /** Whether the pool was enqueued since the last call. If not, it is reconciled only because its plan asked for that. */
   readonly takeChange: (pool: string) => boolean;
@@ -65,9 +66,11 @@ export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
 
 /** A rollout continues soon after an outage, however long that was. */
 const longestBackoffMilliseconds = 10_000;
+/** Looking at a broken watch again costs no request, so it need not wait for the backoff. */
+const brokenMilliseconds = 1000;
 
 export function createLoop(options: LoopOptions): Loop {
-  const { target, control = target, readPod, log, clock, metrics, settleMilliseconds = 0 } = options;
+  const { target, control = target, readPod, log, clock, metrics, recorder, settleMilliseconds = 0 } = options;
   const queue = createWorkQueue({ clock, observer: metrics?.queue('pool'), maximumMilliseconds: longestBackoffMilliseconds });
   const changed = new Set<string>();
   const takeChange = (pool: string): boolean => changed.delete(pool);
@@ -82,10 +85,13 @@ export function createLoop(options: LoopOptions): Loop {
     const isFilled = Object.values(informers).every((informer) => informer.hasSynced());
     if (isFilled) log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
     else log.warn({ err: error }, 'Caches could not be filled yet');
+    brokenWatch();
     running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
   }
 
   const caches = createClusterCaches(target, { readPod, clock, onFailure: onWatchFailure, onVolumesRefused: options.onVolumesRefused });
+  const watchChecks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
+  const brokenWatch = (): unknown => watchChecks.map((check) => check()).find((failure) => failure !== undefined);
   const informers: Record<string, Informer<KubeObject>> = { ...caches };
   const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
   const evictions = createEvictionMemory(() => new Date(clock.now()));
@@ -107,6 +113,21 @@ export function createLoop(options: LoopOptions): Loop {
     const watches = Object.values(informers).map((informer) => informer.start(watching.signal));
     options.onWatching?.(informerCheck(informers));
     const trackWrites = createPoolWrites(writtenTo, clock);
+    const reconcilers = new Map<string, ReturnType<typeof createReconciler>>();
+    async function reconcile(pool: string, context: ReconcileContext) {
+      // The cache of a watch that stays broken would hide a canary whose pods crash.
+      const broken = brokenWatch();
+      if (broken !== undefined) {
+        enqueue(pool, brokenMilliseconds);
+        throw broken;
+      }
+      if (!reconcilers.has(pool)) {
+        const shared = { control, target, readPod, evictions, calls, clock, log, metrics: poolMetrics };
+        const own = { ownWrites: trackWrites(), events: recorder && createPoolEvents(pool, recorder, caches) };
+        reconcilers.set(pool, createReconciler(pool, driver, { ...shared, ...own, onGone: () => reconcilers.delete(pool) }));
+      }
+      return reconcilers.get(pool)!(context);
+    }
     const stopCalls = (): void => void calls.stop();
     for (const each of [signal, cancelled]) each?.addEventListener('abort', stopCalls);
     try {
@@ -119,11 +140,11 @@ export function createLoop(options: LoopOptions): Loop {
         clock,
         concurrency: options.concurrency,
         syncTimeoutMilliseconds: options.syncTimeoutMilliseconds,
-        reconcile: createReconciler(driver, { control, target, readPod, evictions, trackWrites, log, metrics: poolMetrics }),
+        reconcile,
         onReconciled: (report) => {
           const { key: pool, reconcileID, error } = report;
           if (error !== undefined) {
-            log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
+            if (error !== brokenWatch()) log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
             driver.onFailure?.(error, 'reconcile');
           }
           metrics?.observeReconcile(report);
@@ -138,5 +159,5 @@ export function createLoop(options: LoopOptions): Loop {
   }
 
   const addCache: Loop['addCache'] = (name, plural, cache) => (informers[name] = writtenTo[plural] = cache);
-  return { target, log, clock, caches, evictions, calls, metrics: poolMetrics, enqueue, takeChange, onWatchFailure, addCache, run };
+  return { target, log, clock, caches, enqueue, takeChange, onWatchFailure, addCache, run };
 }

@@ -6,10 +6,11 @@ import { find } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 
 /** The outcome of one write. A refusal ends only its own decision; the pool is then planned again. */
-type Performed = { readonly done: true } | Refusal;
+type Performed = { readonly done: true } | Omit<Refusal, 'write'>;
 
 export interface Refusal {
   readonly done: false;
+  readonly write: Write;
   readonly why: string;
   /** The object has changed or is gone, which is routine. Otherwise the server failed or denied the request. */
   readonly isOvertaken: boolean;
@@ -27,7 +28,7 @@ export interface Performer {
 }
 
 const done: Performed = { done: true };
-const overtaken = (why: string): Refusal => ({ done: false, why, isOvertaken: true });
+const overtaken = (why: string): Performed => ({ done: false, why, isOvertaken: true });
 
 /** Performs the writes of a decision in order, up to the first refusal, which it returns. */
 export async function performWrites(
@@ -38,7 +39,7 @@ export async function performWrites(
   for (const write of writes) {
     signal.throwIfAborted();
     const performed = await perform(write, performer, signal);
-    if (!performed.done) return performed;
+    if (!performed.done) return { ...performed, write };
   }
   return undefined;
 }

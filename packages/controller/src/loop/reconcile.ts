@@ -1,35 +1,49 @@
-import { KubeError, type Logger, type ReconcileContext, type ReconcileResult } from '@gardener-inplace/kube-runtime';
-import type { DecisionKind } from '@gardener-inplace/state-machine';
+import { groupBy } from '@gardener-inplace/api/helpers';
+import {
+  type Clock,
+  KubeError,
+  type Logger,
+  readReplicas,
+  type ReconcileContext,
+  type ReconcileResult,
+} from '@gardener-inplace/kube-runtime';
+import { awaitedWorkloads, type DecisionKind, type Write } from '@gardener-inplace/state-machine';
+import type { PoolCalls } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
-import type { Driver, Plan, Step } from './driver.js';
+import type { Driver, Facts, Pass, Plan, Step } from './driver.js';
+import type { PoolEvents } from './events.js';
+import type { EvictionMemory } from './eviction-memory.js';
+import { createFaultyNodes, nodeOf } from './faulty-nodes.js';
 import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 import { type Performer, performWrites, type Refusal } from './perform.js';
 import type { PoolMetrics } from './pool-metrics.js';
 
-interface Reconciler extends Omit<Performer, 'ownWrites'> {
+/** What the reconciles of one pool work with. */
+interface Surroundings extends Performer {
+  readonly ownWrites: PoolWrites;
+  readonly evictions: EvictionMemory;
   readonly readPod: PodReader;
-  readonly trackWrites: () => PoolWrites;
+  readonly calls: PoolCalls;
+  readonly clock: Clock;
   readonly log: Logger;
   readonly metrics: PoolMetrics | undefined;
-}
-
-/** In-memory state of one pool. It is safe to lose. */
-interface PoolMemory {
-  readonly ownWrites: PoolWrites;
-  /** Consecutive reconciles in which a write was refused. */
-  refusedRounds: number;
+  readonly events: PoolEvents | undefined;
+  /** Drops this reconciler, with all that it remembers. */
+  readonly onGone: () => void;
 }
 
 /** A fallback in case the awaited watch event is lost. */
 const behindMilliseconds = 1000;
+/** How often to try to free the unused slot of a node that refuses writes. */
+const closingMilliseconds = 60_000;
 
 /** Short, because the watch will soon deliver the change that caused the conflict. */
 const shortestMilliseconds = 20;
 const longestMilliseconds = 30_000;
 
 /** Retries conflicts quickly, and backs off when the server keeps refusing. In milliseconds. */
-export const refusalBackoff = (refusals: readonly Refusal[], earlierRounds: number): number =>
+export const refusalBackoff = (refusals: readonly Pick<Refusal, 'retryAfterSeconds'>[], earlierRounds: number): number =>
   Math.max(
     Math.min(longestMilliseconds, shortestMilliseconds * 2 ** earlierRounds),
     ...refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000),
@@ -38,57 +52,113 @@ export const refusalBackoff = (refusals: readonly Refusal[], earlierRounds: numb
 /** Routine decisions, logged at level debug. */
 const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
 
-/** Returns the function that plans one pool and applies the plan. It runs again on the next event or after the returned delay. */
-export function createReconciler(
-  driver: Driver,
-  { readPod, trackWrites, log, metrics, ...clients }: Reconciler,
-): (pool: string, context: ReconcileContext) => Promise<ReconcileResult> {
-  const memories = new Map<string, PoolMemory>();
+/** The writes up to the record, and those to each node after it. The claims of different nodes depend on the record alone. */
+function partsOf({ isRecord, kind, writes }: Step): readonly [readonly Write[], ...(readonly Write[])[]] {
+  const end = isRecord || kind === 'select' ? writes.findLastIndex((write) => nodeOf(write) === undefined) + 1 : writes.length;
+  return [writes.slice(0, end), ...groupBy(writes.slice(end), ({ object }) => object.name).values()];
+}
 
-  /** Plans from the caches, and again from the server if the plan rests on the health of nodes. */
-  async function decide(pool: string, signal: AbortSignal): Promise<Plan> {
-    const plan = await driver.plan(pool, signal);
-    const { reliesOn } = plan;
-    return reliesOn?.nodes.length ? reliesOn.replan(createLiveRead(clients.target, readPod, reliesOn.nodes, signal)) : plan;
+/**
+ * Returns the function that plans one pool and applies the plan. It runs again on the next event or after the returned delay. What it
+ * remembers is safe to lose.
+ */
+export function createReconciler(
+  pool: string,
+  driver: Driver,
+  around: Surroundings,
+): (context: ReconcileContext) => Promise<ReconcileResult> {
+  const { target, calls, clock, log, metrics, events } = around;
+  const faulty = createFaultyNodes(clock, (node, cause) => events?.unwritable(node, cause));
+  /** Consecutive reconciles in which a write was refused. */
+  let refusedRounds = 0;
+  let lastClosing = -Infinity;
+  let isMeasured = false;
+
+  function takeFacts(): Facts {
+    const now = new Date(clock.now());
+    return { now, evictions: around.evictions.answers(now), answers: calls.answers(pool), unwritable: faulty.unwritable() };
   }
 
-  async function apply(pool: string, step: Step, ownWrites: PoolWrites, signal: AbortSignal): Promise<Refusal | undefined> {
-    const { kind: decision, subject, why } = step;
-    const refusal = await performWrites(step, { ...clients, ownWrites }, signal).catch((error: unknown) => {
+  /** Plans from the caches, and again from the server if the plan rests on the health of nodes. */
+  async function decide(pass: Pass): Promise<Plan> {
+    const plan = await driver.plan(pool, pass);
+    const { reliesOn } = plan;
+    return reliesOn?.nodes.length ? reliesOn.replan(createLiveRead(target, around.readPod, reliesOn.nodes, pass.signal)) : plan;
+  }
+
+  /** @param isCounted whether the outcome says something about the node */
+  async function send(step: Step, writes: readonly Write[], isCounted: boolean, signal: AbortSignal): Promise<Refusal | undefined> {
+    const { kind: decision, subject } = step;
+    const refusal = await performWrites({ writes }, around, signal).catch((error: unknown) => {
       // The deadline may pass between two requests too, and is then the same failure as during one.
       throw signal.aborted && error === signal.reason
         ? new KubeError({ code: 0, reason: 'ClientAborted', message: `the write to ${subject} was cancelled` })
         : error;
     });
-    if (refusal === undefined) {
-      log[routine.has(decision) ? 'debug' : decision === 'judge' ? 'warn' : 'info'](
-        { pool, decision, subject, why },
-        'Decision carried out',
-      );
-      metrics?.countDecision(decision);
-      step.onApplied();
-    } else {
-      log[refusal.isOvertaken ? 'debug' : 'warn']({ pool, decision, subject, refusal: refusal.why }, 'Decision refused');
-      step.onRefused?.(refusal);
-    }
+    if (refusal === undefined) return void (isCounted && faulty.written(decision, writes));
+    log[refusal.isOvertaken ? 'debug' : 'warn']({ pool, decision, subject, refusal: refusal.why }, 'Decision refused');
+    if (step.doesWithout?.(refusal)) return refusal;
+    if (isCounted) faulty.refused(decision, refusal);
+    driver.onStep?.(step, refusal);
     return refusal;
   }
 
-  return async (pool, { signal }) => {
-    const memory = memories.get(pool) ?? { ownWrites: trackWrites(), refusedRounds: 0 };
-    memories.set(pool, memory);
-    if (memory.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
-    const plan = await decide(pool, signal);
-    const refusals: Refusal[] = [];
-    for (const step of plan.begin()) {
-      const refusal = await apply(pool, step, memory.ownWrites, signal);
-      if (refusal === undefined) continue;
-      refusals.push(refusal);
-      if (step.isRequired) break;
+  function report(step: Step): void {
+    const { kind: decision, subject, why } = step;
+    log[routine.has(decision) ? 'debug' : decision === 'judge' ? 'warn' : 'info']({ pool, decision, subject, why }, 'Decision carried out');
+    metrics?.countDecision(decision);
+    events?.decided(step);
+    driver.onStep?.(step, undefined);
+    step.onApplied?.();
+  }
+
+  /** @param onStored called as soon as no record is left to store */
+  async function apply(steps: readonly Step[], skipped: readonly string[], signal: AbortSignal, onStored: () => void) {
+    const [applied, refusals, unstored] = [[] as Step[], [] as Refusal[], new Set(steps.filter(({ isRecord }) => isRecord))];
+    const isClosingDue = clock.monotonic() - lastClosing >= closingMilliseconds;
+    if (unstored.size === 0) onStored();
+    for (const step of steps) {
+      // A plan writes to a skipped node only to free its slot. That is expected to fail, and must not slow the pool down.
+      const isClosing = step.writes.every((write) => skipped.includes(nodeOf(write) ?? ''));
+      if (isClosing && !isClosingDue) continue;
+      if (isClosing) lastClosing = clock.monotonic();
+      const [head, ...claims] = partsOf(step);
+      const answers = [await send(step, head, !isClosing, signal)];
+      if (answers[0] === undefined) {
+        if (unstored.delete(step) && unstored.size === 0) onStored();
+        for (const writes of claims) answers.push(await send(step, writes, !isClosing, signal));
+      }
+      const refused = answers.filter((answer) => answer !== undefined);
+      if (!isClosing) refusals.push(...refused);
+      if (refused.length === 0) {
+        applied.push(step);
+        report(step);
+      } else if (step.isRequired) return { applied, refusals, isStored: false };
     }
-    const delay = await plan.end(refusals);
-    if (refusals.length > 0) return { againAfterMilliseconds: refusalBackoff(refusals, memory.refusedRounds++) };
-    memory.refusedRounds = 0;
-    return delay === undefined ? undefined : { againAfterMilliseconds: delay };
+    return { applied, refusals, isStored: unstored.size === 0 };
+  }
+
+  return async ({ signal }) => {
+    if (around.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
+    let taken: Facts | undefined;
+    const facts = (): Facts => (taken ??= takeFacts());
+    const plan = await decide({ signal, facts, replicas: (holder) => readReplicas(target, awaitedWorkloads(holder), { signal }) });
+    const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];
+    // Such a plan expects its write to succeed, so its status would make alerts and Events come and go.
+    const isRetry = steps.some(({ writes }) => writes.some(faulty.isRetry));
+    const view = plan.view !== 'gone' && !isRetry && (metrics ?? events) ? plan.view?.() : undefined;
+    if (view !== undefined) metrics?.setStatus(pool, view.status);
+    isMeasured ||= view !== undefined;
+    if (plan.view === 'gone' && isMeasured) metrics?.setStatus(pool, { state: 'done', needsPerson: undefined, nodes: [] });
+    if (plan.view === 'gone') around.onGone();
+
+    const { applied, refusals, isStored } = await apply(steps, skipped, signal, () => view && events?.planned(view, steps));
+    const due = isStored ? plan.calls?.() : undefined;
+    if (due !== undefined) calls.follow(pool, due, facts().answers);
+    const asked = await plan.end({ applied, isRefused: refusals.length > 0 });
+    if (refusals.length > 0) return { againAfterMilliseconds: refusalBackoff(refusals, refusedRounds++) };
+    refusedRounds = 0;
+    const delay = Math.min(asked ?? Infinity, faulty.nextRetry(skipped), skipped.length > 0 ? closingMilliseconds : Infinity);
+    return delay === Infinity ? undefined : { againAfterMilliseconds: delay };
   };
 }

@@ -101,7 +101,6 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
   const driver = createMachineDriver(loop, {
     caches,
     kubernetesVersion,
-    recorder,
     policyOf,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     reportUnmanaged: createUnmanagedReporter(caches, { log, clock, recorder, metrics }),

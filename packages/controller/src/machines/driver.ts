@@ -1,24 +1,23 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
-import { type EventRecorder, readReplicas } from '@gardener-inplace/kube-runtime';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
-  awaitedWorkloads,
   type CheckedSnapshot,
   type Decision,
   dueCalls,
   needsChecksum,
-  type Phase,
   planPool,
   type PoolPolicy,
+  poolRecordOf,
+  type PoolSnapshot,
+  type PoolStatus,
   readSnapshot,
   requeueAfter,
-  viewPool,
+  statusOfPool,
 } from '@gardener-inplace/state-machine';
-import type { Answers } from '../calls/runner.js';
 import { nodeNameOf } from '../loop/cluster-caches.js';
-import { type Driver, nothingToDo, type Plan } from '../loop/driver.js';
-import { recordEvents } from '../loop/events.js';
+import { type Driver, nothingToDo, type Pass, type Plan, type PoolView, poolIsGone, type Step } from '../loop/driver.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
@@ -37,19 +36,15 @@ interface MachineOptions {
   readonly isMachineControllerRunning: () => boolean;
   /** Returns the milliseconds after which to call it again, if any. */
   readonly reportUnmanaged: (pool: string) => number | undefined;
-  readonly recorder: EventRecorder | undefined;
   readonly onDecision: ((pool: string, decision: Decision) => void) | undefined;
 }
 
 /** What stays the same when a pool is planned again within one reconcile. */
-interface Pass {
+interface PoolPass extends Pass {
   readonly key: string;
   readonly policy: PoolPolicy;
-  readonly now: Date;
-  readonly answers: Answers;
   readonly reportAgain: number | undefined;
   readonly turn: Turn;
-  readonly signal: AbortSignal;
 }
 
 /** How soon a pool that had to let another one claim a control plane node is planned again. */
@@ -58,7 +53,7 @@ const turnMilliseconds = 200;
 /** Drives the pools that have MachineDeployments, with `planPool`. */
 export function createMachineDriver(loop: Loop, options: MachineOptions): Driver {
   const { target, log, clock } = loop;
-  const { caches, kubernetesVersion, recorder } = options;
+  const { caches, kubernetesVersion } = options;
   const readShootInfo = createShootInfoReader(target, log, clock);
   const agentSecrets = createAgentSecrets(target, log, clock);
   const statusPace = createStatusPace(clock);
@@ -67,44 +62,46 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
   const active = new Set<string>();
   followMachines(caches, loop.enqueue);
 
-  async function plan(key: string, signal: AbortSignal): Promise<Plan> {
+  /** An embedder's function is only asked about pools that exist. */
+  function policyOf(key: string): { readonly policy: PoolPolicy; readonly error?: unknown } {
+    try {
+      return { policy: caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? options.policyOf(key) : {} };
+    } catch (error) {
+      return { policy: {}, error };
+    }
+  }
+
+  async function plan(key: string, pass: Pass): Promise<Plan> {
+    const { signal } = pass;
     active.add(key);
     const turn = turnOf(key);
     const reportAgain = options.reportUnmanaged(key);
-    // An embedder's function is only asked about pools that exist.
-    const policy = caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace) ? options.policyOf(key) : {};
+    const { policy, error } = policyOf(key);
     const shootInfo = policy.window === 'shoot' ? await readShootInfo(signal) : undefined;
-    const [now, answers] = [new Date(clock.now()), loop.calls.answers(key)];
+    const { now, evictions, ...facts } = pass.facts();
     const objects = snapshotOf(caches, key, {
-      evictions: loop.evictions.answers(now),
+      evictions,
       needsOtherPods: policy.waitForPods === true,
       kubernetesVersion,
       isMachineControllerRunning: options.isMachineControllerRunning(),
     });
     if (objects === undefined) {
-      loop.metrics?.countNodes(key, []);
-      loop.calls.follow(key, [], answers);
       active.delete(key);
-      return nothingToDo(reportAgain);
+      return poolIsGone(reportAgain);
     }
+    if (error !== undefined) return withoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
     const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
-    const pool = readSnapshot({ ...objects, shootInfo, answers, ...(checksum !== undefined && { expected: { checksum } }) });
-    return planOf(pool, { key, policy, now, answers, reportAgain, turn, signal });
+    const pool = readSnapshot({ ...objects, shootInfo, ...facts, ...(checksum !== undefined && { expected: { checksum } }) });
+    return planOf(pool, { ...pass, key, policy, reportAgain, turn });
   }
 
-  async function withReplicas(pool: CheckedSnapshot, { policy, signal }: Pass): Promise<CheckedSnapshot> {
+  async function planOf(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
+    const [{ key, policy }, { now }, { snapshot }] = [pass, pass.facts(), pool];
     // Reading a snapshot again would forget that a deployment is unreadable.
-    const awaited = policy.waitForPods === true && !pool.isUnclear ? awaitedWorkloads(pool) : [];
-    return awaited.length === 0 ? pool : readSnapshot({ ...pool.snapshot, replicas: await readReplicas(target, awaited, { signal }) });
-  }
-
-  async function planOf(pool: CheckedSnapshot, pass: Pass): Promise<Plan> {
-    const { key, policy, now } = pass;
-    const { snapshot } = pool;
-    const complete = await withReplicas(pool, pass);
+    const replicas = policy.waitForPods === true && !pool.isUnclear ? await pass.replicas(pool) : {};
+    const complete = Object.keys(replicas).length === 0 ? pool : readSnapshot({ ...snapshot, replicas });
     const decisions = pool.isUnclear ? [] : planPool(complete, policy, now);
-    const unstored = new Set(decisions.filter(writesDeployment));
     const pauses = decisions.map(statusPace.waitFor);
     const due = decisions.filter((_, at) => pauses[at] === 0);
     let isPostponed = false;
@@ -116,28 +113,29 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
       const [nodes, otherNodes] = [all.filter((node) => names.has(nameOf(node))), all.filter((node) => !names.has(nameOf(node)))];
       return planOf(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
     };
-    const onApplied = (decision: Decision): void => {
-      unstored.delete(decision);
-      statusPace.written(decision);
-      if (recorder !== undefined) recordEvents(recorder, decision, snapshot);
-      options.onDecision?.(key, decision);
-    };
+    const stepOf = (decision: Decision): Step => ({
+      ...decision,
+      isRecord: writesDeployment(decision),
+      regarding: () => subjectOf(decision, snapshot),
+      onApplied() {
+        statusPace.written(decision);
+        options.onDecision?.(key, decision);
+      },
+    });
     return {
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
+      view: key === orphanedSetsKey ? undefined : () => viewOf(snapshot, statusOfPool(complete, policy, now), decisions),
+      calls: () => (isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now)),
       begin() {
         const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
         isPostponed = claims.length > 0 && !pass.turn.take();
-        const sent = isPostponed ? due.filter((decision) => !claims.includes(decision)) : due;
-        return sent.map((decision) => ({ ...decision, onApplied: () => onApplied(decision) }));
+        return (isPostponed ? due.filter((decision) => !claims.includes(decision)) : due).map(stepOf);
       },
-      end(refusals) {
+      end({ applied, isRefused }) {
         pass.turn.end();
         if (isPostponed) return turnMilliseconds;
-        if (unstored.size === 0 && !pool.isUnclear) loop.calls.follow(key, dueCalls(complete, policy, now), pass.answers);
-        if (due.length > 0 && refusals.length === 0) return 0;
-        if (key !== orphanedSetsKey) loop.metrics?.countNodes(key, phasesOf(pool));
-        if (refusals.length > 0) return undefined;
-        const delay = Math.min(...pauses, requeueAfter(pool, now.toISOString()) ?? Infinity);
+        if (applied.length > 0 || isRefused) return 0;
+        const delay = Math.min(...pauses.filter((pause) => pause > 0), requeueAfter(pool, now.toISOString()) ?? Infinity);
         if (delay < Infinity) return delay;
         active.delete(key);
         return pass.reportAgain;
@@ -161,10 +159,28 @@ const claimsControlPlane = ({ kind, writes }: Decision, nodes: readonly Node[]):
 const writesDeployment = ({ writes }: Decision): boolean =>
   writes.some((write) => write.resource.plural === resources.machineDeployments.plural && write.verb === 'patch' && !write.subresource);
 
-function phasesOf(pool: CheckedSnapshot): readonly Phase[] {
-  const { members, record } = viewPool(pool);
-  const byNode = new Map(members.flatMap(({ node, phase }) => (node === undefined ? [] : [[node.metadata?.name, phase] as const])));
-  // Only the record knows that a node has failed by being worse than before, or lost.
-  for (const { name, hasFailed } of record?.progress?.tracked ?? []) if (hasFailed === true) byNode.set(name, 'Failed');
-  return [...byNode.values()];
+function subjectOf({ subject }: Decision, { deployments, machineSets, machines }: PoolSnapshot): KubeObject | undefined {
+  const [kind, name] = subject.split('/');
+  const objects: readonly KubeObject[] = kind === 'Machine' ? machines : kind === 'MachineSet' ? machineSets : deployments;
+  return objects.find((object) => nameOf(object) === name);
+}
+
+const viewOf = ({ deployments }: PoolSnapshot, status: PoolStatus, decisions: readonly Decision[]): PoolView => ({
+  status,
+  regarding: deployments[0],
+  stored: () => ({
+    isRunning: poolRecordOf(deployments)?.progress === undefined ? undefined : true,
+    areFailuresKnown: !decisions.some(({ kind }) => kind === 'acknowledge' || kind === 'judge'),
+  }),
+});
+
+/** Without its policy, not even a running update can be judged. The pool shows as stopped, and its reconcile fails. */
+function withoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
+  const [cause, help] = [error instanceof Error ? error.message : String(error), 'correct what the policy function returns'];
+  const blocker = { code: 'POOL_INVALID', cause, help, detail: `${cause}; ${help}` } as const;
+  return {
+    ...nothingToDo(),
+    view: () => viewOf(pool.snapshot, { ...statusOfPool(pool, {}, now), state: 'stopped', blocker, needsPerson: blocker }, []),
+    end: () => Promise.reject(error),
+  };
 }

@@ -1,15 +1,6 @@
 import { marks, requireOptions } from '@gardener-inplace/api';
+import type { Check, Clock, EventRecorder, KubeClient, Metrics } from '@gardener-inplace/kube-runtime';
 import {
-  type Check,
-  type Clock,
-  type EventRecorder,
-  type KubeClient,
-  type KubeObject,
-  type Metrics,
-  readReplicas,
-} from '@gardener-inplace/kube-runtime';
-import {
-  awaitedWorkloads,
   type Call,
   type CallAnswer,
   conductorLease,
@@ -21,11 +12,13 @@ import {
   type NodeObjects,
   planConductor,
   type PoolPolicy,
+  type PoolStatus,
   readConductorRecord,
   runningPolicyWrites,
 } from '@gardener-inplace/state-machine';
-import { refuseCommands } from '../calls/policy.js';
-import type { NodePoolPlanner } from './planner.js';
+import { refuseCommands, refuseTypos } from '../calls/policy.js';
+import type { Step } from '../loop/driver.js';
+import type { NodePoolKind } from './driver.js';
 import { isLabel } from './reader.js';
 import { runNodePool } from './run.js';
 import { createUnusedMarks, type UnusedMarks } from './unused-marks.js';
@@ -88,6 +81,7 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
   const { pool, dryRun = 'client' } = options;
   if (pool === '' || !isLabel([marks.pool, pool])) throw new TypeError('runConductor: "pool" must be the name of one pool.');
   if (dryRun !== 'client' && dryRun !== 'server') throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
+  refuseTypos('runConductor', options.policy ?? {});
   if (options.allowCommands !== true) refuseCommands('runConductor', options.policy ?? {}, 'use a url instead, or set "allowCommands"');
   const unused = createUnusedMarks(options);
   const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
@@ -95,7 +89,7 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
     options.onPlan?.(plan, objectsOf);
   };
   try {
-    return await runNodePool(manualPlanner(options, unused), { ...options, onPlan }, signal);
+    return await runNodePool(manualPool(options, unused), { ...options, onPlan }, signal);
   } finally {
     await unused.withdraw();
   }
@@ -112,37 +106,48 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
 };
 
 /** A conductor only selects nodes; machine-controller-manager drains and updates them. */
-const manualPlanner = (
-  { target, pool, policy = {} }: ConductorOptions,
+function manualPool(
+  { pool, policy = {}, dryRun, onWrite }: ConductorOptions,
   unused: UnusedMarks,
-): NodePoolPlanner<ConductorPlan, ConductorSnapshot> => ({
-  pool,
-  policy,
-  labels: { [marks.pool]: pool },
-  lease: conductorLease(pool),
-  async plan(objects, { now, isFirst, isAfterGap, skipped, answers, signal }) {
-    const replicas = await readReplicas(target, awaitedWorkloads(objects), { signal });
-    const refused = { unwritable: Object.fromEntries(skipped), isStagingDenied: unused.wasDenied('stage') };
-    const snapshot = { ...objects, pool, isAfterGap, replicas, answers, ...refused };
-    const plan = planConductor(snapshot, policy, now);
-    unused.note(snapshot, plan);
-    const forPolicy = isFirst ? runningPolicyWrites(snapshot, plan, policy) : [];
-    // The plan still waits for the checks and hooks that this write takes out of the record.
-    if (forPolicy.length > 0 && plan.blocker?.code === 'CHECK_MISSING')
-      return { snapshot, plan: { ...plan, writes: forPolicy, blocker: undefined, requeueAt: now.toISOString() } };
-    return { snapshot, plan: { ...plan, writes: [...forPolicy, ...unused.allowed(plan.writes)] } };
-  },
-  doesWithout: (write, refusal) => unused.isDenied(write, refusal),
-  kindOf: ({ purpose }) => kinds[purpose],
-  startsRollout: ({ record }, lease) => storedRecord(lease)?.startedAt !== record?.startedAt,
-  updating(lease) {
-    const record = storedRecord(lease);
-    return record === undefined || record.endedAt !== undefined ? undefined : record.slots.map(({ node }) => node);
-  },
-  evictedWorkloads: (lease) => evictedWorkloads({ lease }),
-});
+): NodePoolKind<ConductorPlan, ConductorSnapshot> {
+  /** The limit holds only if the conductor stops at its first failed write. */
+  const stepOf = (write: ConductorWrite): Step => ({
+    kind: kinds[write.purpose],
+    subject: `${write.resource.kind}/${write.object.name}`,
+    why: write.purpose === 'select' ? `selected for the update of pool ${pool}` : write.purpose.replaceAll('-', ' '),
+    writes: [write],
+    isRequired: true,
+    isRecord: write.purpose === 'record',
+    onApplied: () => onWrite?.(write),
+    doesWithout: (refusal) => unused.isDenied(write, refusal),
+  });
+  return {
+    pool,
+    policy,
+    labels: { [marks.pool]: pool },
+    lease: conductorLease(pool),
+    evictedWorkloads: (lease) => evictedWorkloads({ lease }),
+    async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, replicas }) {
+      const facts = { isAfterGap, unwritable, answers: dryRun === undefined ? answers : undefined, replicas: await replicas(objects) };
+      const snapshot = { ...objects, pool, ...facts, isStagingDenied: unused.wasDenied('stage') };
+      const found = planConductor(snapshot, policy, now);
+      unused.note(snapshot, found);
+      const forPolicy = isFirst ? runningPolicyWrites(snapshot, found, policy) : [];
+      // The plan still waits for the checks and hooks that this write takes out of the record.
+      const plan =
+        forPolicy.length > 0 && found.blocker?.code === 'CHECK_MISSING'
+          ? { ...found, writes: forPolicy, blocker: undefined, requeueAt: now.toISOString(), poolStatus: unblocked(found.poolStatus) }
+          : { ...found, writes: [...forPolicy, ...unused.allowed(found.writes)] };
+      const requeueAt = plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt);
+      return { plan, snapshot, steps: plan.writes.map(stepOf), requeueAt, stored: () => storedIn(objects), isReleasedByOthers: true };
+    },
+  };
+}
 
-function storedRecord(lease: KubeObject | undefined): ConductorPlan['record'] {
+const unblocked = (status: PoolStatus): PoolStatus => ({ ...status, state: 'waiting', blocker: undefined, needsPerson: undefined });
+
+function storedIn({ lease }: Pick<ConductorSnapshot, 'lease'>) {
   const stored = readConductorRecord(lease);
-  return stored.ok ? stored.value : undefined;
+  const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
+  return { isRunning: running !== undefined, away: running?.slots.map(({ node }) => node) };
 }

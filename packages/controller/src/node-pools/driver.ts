@@ -1,38 +1,49 @@
-import { resources } from '@gardener-inplace/api';
+// The driver for one pool that is known by the labels of its nodes and keeps its record in a Lease.
+import { type Node, resources } from '@gardener-inplace/api';
 import { systemClock } from '@gardener-inplace/kube-runtime';
-import type { Decision, Write } from '@gardener-inplace/state-machine';
-import type { Answers } from '../calls/runner.js';
-import { type Driver, nothingToDo, type Plan, type Step } from '../loop/driver.js';
+import type { ConductorPlan } from '@gardener-inplace/state-machine';
+import { type Driver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
-import type { Refusal } from '../loop/perform.js';
-import { createFaultyNodes } from './faulty-nodes.js';
-import type { NodePoolPlan, NodePoolPlanner, Planned } from './planner.js';
-import { createNodePoolReader, type NodePoolObjects } from './reader.js';
+import { createNodePoolReader, type NodePoolObjects, type NodePoolSource } from './reader.js';
 
-interface Hooks<P extends NodePoolPlan, S> {
+export type NodePoolPlan = Pick<ConductorPlan, 'poolStatus' | 'reliesOn' | 'calls'>;
+
+/** What a conductor and `runNodeRollout` do differently. */
+export interface NodePoolKind<P extends NodePoolPlan, S> extends NodePoolSource {
+  /** Called up to three times in a pass: with cached objects, with live nodes, and with the live pods of `reliesOn`. */
+  plan(objects: NodePoolObjects, facts: PassFacts): Promise<Planned<P, S>>;
+  /** What the plan depends on beside the objects. It is read with every poll, and a change causes a new plan. */
+  settings?(): unknown;
+}
+
+interface PassFacts extends Facts, Pick<Pass, 'replicas'> {
+  /** No plan has been applied yet. */
+  readonly isFirst: boolean;
+  /** The pool was not observed for a while, after a start, an outage or a suspend. */
+  readonly isAfterGap: boolean;
+  /** The cached nodes outside the pool. */
+  readonly otherNodes: () => readonly Node[];
+}
+
+interface Planned<P, S> extends Pick<PoolView, 'stored' | 'isReleasedByOthers'> {
+  readonly plan: P;
+  readonly snapshot: S;
+  readonly steps: readonly Step[];
+  /** In milliseconds since 1970, or Infinity. */
+  readonly requeueAt: number;
+}
+
+interface Hooks<P, S> extends Required<Pick<Driver, 'onStep' | 'onFailure'>> {
   readonly isFinal: (plan: P) => boolean;
   /** Nothing is stored, so no check or hook is called. */
   readonly isDryRun: boolean;
   /** Called before the first write, and again after a rejection. */
-  readonly onStart: (planned: Planned<P, S>) => Promise<void> | void;
-  readonly onPlan: (planned: Planned<P, S>) => void;
-  readonly onWrite: (write: P['writes'][number], planned: Planned<P, S>) => void;
-  readonly onDecision: (decision: Decision, planned: Planned<P, S>) => void;
-  readonly onRefused: (decision: Decision, refusal: Refusal) => void;
-  /** Called once when the writes to a node keep being refused. */
-  readonly onStuck: (node: string, cause: string, planned: Planned<P, S>) => void;
-  readonly onApplied: (planned: Planned<P, S>) => void;
+  readonly onStart: (plan: P) => Promise<void> | void;
+  readonly onPlan: (plan: P, objects: NodePoolObjects) => void;
+  readonly onApplied: (plan: P, snapshot: S) => void;
   /** Called after `onApplied` if the server has confirmed that the plan is final. */
   readonly onFinal: (plan: P) => void;
-  readonly onFailure: NonNullable<Driver['onFailure']>;
-}
-
-interface Pass {
-  /** Stands for all that the pass has polled. */
-  readonly version: string;
-  readonly answers: Answers | undefined;
-  readonly signal: AbortSignal;
 }
 
 /** The Lease and the ConfigMap are not watched, so they are read at least this often. */
@@ -42,15 +53,11 @@ const resyncMilliseconds = 30_000;
 /** Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs while a laptop sleeps. */
 const gapMilliseconds = 45_000;
 
-export const isRecordWrite = ({ resource }: Write): boolean => resource.plural === resources.leases.plural;
-
-/** Drives one pool that is known by the labels of its nodes and keeps its record in a Lease. */
-export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, planner: NodePoolPlanner<P, S>, options: Hooks<P, S>): Driver {
+export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind: NodePoolKind<P, S>, hooks: Hooks<P, S>): Driver {
   const { target, clock } = loop;
-  const { pool, lease } = planner;
-  const { isFinal } = options;
-  const reader = createNodePoolReader(loop, planner);
-  const faulty = createFaultyNodes(clock);
+  const { pool, lease } = kind;
+  const { isFinal } = hooks;
+  const reader = createNodePoolReader(loop, kind);
   let isStarted = false;
   let lastApplied: number | undefined;
   /** The last plan, what it read from the server, and until when it holds if nothing changes. */
@@ -58,113 +65,67 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, plan
   const nextPoll = (until: number): number => Math.min(pollMilliseconds, until - clock.now());
   loop.enqueue(pool);
 
-  async function plan(_: string, signal: AbortSignal): Promise<Plan> {
+  async function planPass(_: string, { signal, facts, replicas }: Pass): Promise<Plan> {
     const polled = await reader.poll(signal);
-    const version = JSON.stringify([polled.lease?.metadata?.resourceVersion, polled.shootInfo, planner.settings?.()]);
+    const leaseVersion = polled.lease?.metadata?.resourceVersion;
+    const version = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
     const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;
     const same = loop.takeChange(pool) || isAfterGap || current?.polled !== version ? undefined : current;
     if (same !== undefined && clock.now() < same.until && !isFinal(same.plan)) return nothingToDo(nextPoll(same.until));
     current = undefined;
     const cached = reader.cached(polled);
-    // Taken before the pods are read, so that they prove a soak up to this time even if the process is suspended.
-    const now = new Date(clock.now());
-    const facts = {
-      now,
-      isFirst: lastApplied === undefined,
-      isAfterGap,
-      skipped: faulty.skipped(),
-      otherNodes: reader.otherNodes,
-      evictions: loop.evictions.answers(now),
-      answers: options.isDryRun ? undefined : loop.calls.answers(pool),
-    };
-    const decide = async (objects: NodePoolObjects): Promise<Planned<P, S>> => ({
-      objects,
-      ...(await planner.plan(objects, { ...facts, signal })),
+    // The time is taken before the pods are read, so that they prove a soak up to then even if the process is suspended.
+    const given = { ...facts(), replicas, isFirst: lastApplied === undefined, isAfterGap, otherNodes: reader.otherNodes };
+
+    const planOf = ({ plan, snapshot, steps, requeueAt, ...view }: Planned<P, S>, isLive: boolean): Plan => ({
+      view: () => ({
+        ...view,
+        status: plan.poolStatus,
+        regarding: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: polled.lease?.metadata ?? lease },
+      }),
+      calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),
+      begin: () => (hooks.onPlan(plan, cached), steps),
+      async end({ applied, isRefused }) {
+        if (steps.some((step) => step.isRequired && !applied.includes(step))) return undefined;
+        lastApplied = systemClock.now();
+        if (plan.poolStatus.state === 'done') reader.ignoreWorkloads();
+        hooks.onApplied(plan, snapshot);
+        if (isRefused) return undefined;
+        const isStored = applied.some(({ isRecord }) => isRecord);
+        if (isLive && isFinal(plan) && (isStored || (await isLeaseUnchanged()))) hooks.onFinal(plan);
+        // A refused eviction changes no object, but the next plan has to see it. A hook is called only once it is due in the stored record.
+        if (applied.some(({ isRequired }) => !isRequired) || (isStored && kind.policy.hooks?.length)) return 0;
+        // A status report frees the slot of a skipped node, but does not count as a change.
+        const lifetime = Object.keys(given.unwritable).length > 0 ? pollMilliseconds : resyncMilliseconds;
+        current = { plan, polled: version, until: Math.min(clock.now() + lifetime, requeueAt) };
+        return nextPoll(current.until);
+      },
     });
+    /** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
+    const isLeaseUnchanged = async (): Promise<boolean> =>
+      (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion === leaseVersion;
+
     if (!isStarted) {
-      await options.onStart(await decide(cached));
+      await hooks.onStart((await kind.plan(cached, given)).plan);
       isStarted = true;
       return nothingToDo(0);
     }
-    const preview = isAfterGap ? undefined : await decide(cached);
-    const pass = { version, answers: facts.answers, signal };
-    if (preview !== undefined && isIdle(preview.plan) && !isFinal(preview.plan)) return planOf(preview, false, pass);
-    const listed = await decide(await reader.withLiveNodes(cached, signal));
+    const preview = isAfterGap ? undefined : await kind.plan(cached, given);
+    if (preview?.steps.length === 0 && !isFinal(preview.plan)) return planOf(preview, false);
+    const objects = await reader.withLiveNodes(cached, signal);
+    const listed = await kind.plan(objects, given);
     return {
-      ...planOf(listed, true, pass),
+      ...planOf(listed, true),
       reliesOn: {
         nodes: listed.plan.reliesOn ?? [],
-        replan: async (live) => planOf(await decide({ ...listed.objects, pods: (await live.pods(listed.objects.pods)).pods }), true, pass),
+        replan: async (live) => planOf(await kind.plan({ ...objects, pods: (await live.pods(objects.pods)).pods }, given), true),
       },
     };
   }
-
-  function planOf(planned: Planned<P, S>, isLive: boolean, { version, answers, signal }: Pass): Plan {
-    const { state, requeueAt, writes, decisions = [] } = planned.plan;
-    let written = 0;
-    const requiredStep = (write: P['writes'][number]): Step => {
-      const decision = { kind: planner.kindOf(write), subject: `${write.resource.kind}/${write.object.name}`, why: write.verb };
-      const onApplied = (): void => {
-        written += 1;
-        options.onWrite(write, planned);
-      };
-      const step = stepOf({ ...decision, writes: [write] }, planned, onApplied);
-      const onRefused = (refusal: Refusal): void => (planner.doesWithout?.(write, refusal) ? undefined : step.onRefused?.(refusal));
-      return { ...step, onRefused, isRequired: true };
-    };
-    return {
-      begin() {
-        options.onPlan(planned);
-        return [...writes.map(requiredStep), ...decisions.map((each) => stepOf(each, planned, () => options.onDecision(each, planned)))];
-      },
-      async end(refusals) {
-        if (written < writes.length) return undefined;
-        lastApplied = systemClock.now();
-        if (state === 'done') reader.ignoreWorkloads();
-        if (answers !== undefined) loop.calls.follow(pool, planned.plan.calls ?? [], answers);
-        options.onApplied(planned);
-        if (refusals.length > 0) return undefined;
-        if (isLive && isFinal(planned.plan) && (await isOnCurrentLease(planned, signal))) options.onFinal(planned.plan);
-        // A refused eviction changes no object, but the next plan has to see it.
-        if (decisions.length > 0) return 0;
-        // A hook is called only once the stored record says that it is due.
-        if (planner.policy.hooks?.length && writes.some(isRecordWrite)) return 0;
-        // A status report frees the slot of a skipped node, but does not count as a change.
-        const lifetime = faulty.skipped().size > 0 ? pollMilliseconds : resyncMilliseconds;
-        const until = Math.min(clock.now() + lifetime, requeueAt === undefined ? Infinity : Date.parse(requeueAt));
-        current = { plan: planned.plan, polled: version, until };
-        return nextPoll(until);
-      },
-    };
-  }
-
-  function stepOf(decision: Decision, planned: Planned<P, S>, onApplied: () => void): Step {
-    const node = decision.writes.find(({ resource }) => resource.plural === resources.nodes.plural)?.object.name;
-    return {
-      ...decision,
-      onApplied() {
-        if (node !== undefined) faulty.written(node);
-        onApplied();
-      },
-      onRefused(refusal) {
-        const cause = node && faulty.refused(node, refusal);
-        if (node && cause) options.onStuck(node, cause, planned);
-        options.onRefused(decision, refusal);
-      },
-    };
-  }
-
-  /** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
-  const isOnCurrentLease = async ({ objects, plan: { writes } }: Planned<P, S>, signal: AbortSignal): Promise<boolean> =>
-    writes.some(isRecordWrite) ||
-    (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion === objects.lease?.metadata?.resourceVersion;
 
   const onFailure: Driver['onFailure'] = (error, source) => {
-    reader.onWatchFailure();
     if (source === 'reconcile') loop.enqueue(pool, pollMilliseconds);
-    options.onFailure(error, source);
+    hooks.onFailure(error, source);
   };
-  return { ...reader, plan, onFailure };
+  return { ...reader, plan: planPass, onStep: hooks.onStep, onFailure };
 }
-
-const isIdle = ({ writes, decisions = [] }: NodePoolPlan): boolean => writes.length + decisions.length === 0;

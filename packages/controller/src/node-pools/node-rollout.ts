@@ -1,25 +1,22 @@
 import { isRecord, marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
-import { listed, nameOf, own } from '@gardener-inplace/api/helpers';
-import { type KubeClient, type KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
+import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import type { KubeClient, KubeObject } from '@gardener-inplace/kube-runtime';
 import {
-  awaitedWorkloads,
   type Blocker,
-  blockerCodes,
   describeNodesLease,
   evictedWorkloads,
   type Gate,
-  holdsSlot,
-  type NodeReport,
   type NodesPlan,
   type NodesSnapshot,
   planNodes,
   type PoolPolicy,
   type Write,
 } from '@gardener-inplace/state-machine';
-import { refuseCommands } from '../calls/policy.js';
+import { refuseCommands, refuseTypos } from '../calls/policy.js';
+import type { Step } from '../loop/driver.js';
+import { isOver } from '../loop/events.js';
 import type { ConductorOptions } from './conductor.js';
-import { isOver } from './observe.js';
-import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
+import type { NodePoolKind } from './driver.js';
 import { hasLabels, isLabel } from './reader.js';
 import { runNodePool } from './run.js';
 
@@ -50,11 +47,6 @@ export interface NodeRolloutOptions extends Pick<
   readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
 }
 
-interface RolloutPlan extends NodePoolPlan {
-  readonly source: NodesPlan;
-  readonly target: string;
-}
-
 const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
 /** The record is opaque, so its target is stored beside it. While a rollout runs, so are the nodes that are not back. */
 const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
@@ -72,30 +64,24 @@ const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
  */
 export async function runNodeRollout(options: NodeRolloutOptions, signal: AbortSignal): Promise<NodesPlan | undefined> {
   requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
-  const { client, labels, lease, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied } = options;
+  const { client, labels, lease, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
   if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
     throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
   if (Object.keys(labels).length === 0) throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
   if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
   refuseCommands('runNodeRollout', options.policy ?? {});
-  const last = await runNodePool(
-    nodesPlanner(options),
-    {
-      ...{ target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning },
-      isFinal: ({ source }) => isFinal?.(source) ?? false,
-      onApplied({ source }, snapshot) {
-        for (const { detail, help } of source.warnings) onWarning?.(`${detail}; ${help}`);
-        onApplied?.(source, snapshot);
-      },
-    },
-    signal,
-  );
-  return last?.source;
+  refuseTypos('runNodeRollout', options.policy ?? {});
+  const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
+    for (const { detail, help } of plan.warnings) onWarning?.(`${detail}; ${help}`);
+    options.onApplied?.(plan, snapshot);
+  };
+  const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied };
+  return runNodePool(labelledPool(options), shared, signal);
 }
 
-function nodesPlanner(options: NodeRolloutOptions): NodePoolPlanner<RolloutPlan, NodesSnapshot> {
-  const { client, labels, policy = {}, gates = [], isUpdated } = options;
+function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, NodesSnapshot> {
+  const { labels, policy = {}, gates = [], isUpdated } = options;
   const address = { namespace: options.lease.namespace, name: options.lease.name };
   const settings = () => ({
     target: typeof options.target === 'function' ? options.target() : options.target,
@@ -108,47 +94,36 @@ function nodesPlanner(options: NodeRolloutOptions): NodePoolPlanner<RolloutPlan,
     policy,
     settings,
     followsLeavers: true,
-    async plan({ lease, ...objects }, { now, skipped, evictions, answers, otherNodes, signal }) {
+    async plan({ lease, ...objects }, { now, unwritable, evictions, answers, otherNodes, replicas }) {
       const matched = objects.nodes.filter((node) => hasLabels(node, labels));
       const nodes = matched.filter((node) => !isGardeners(node));
       const others = new Map([...otherNodes(), ...objects.nodes].map((node) => [nameOf(node), node]));
       const stored = { record: annotationOf(lease, recordAnnotation), pods: objects.pods };
-      const replicas = await readReplicas(client, awaitedWorkloads(stored), { signal });
-      const snapshot = {
-        ...objects,
-        ...stored,
-        ...settings(),
-        nodes,
-        otherNodes: [...others.values()],
-        evictions,
-        replicas,
-        ...(answers && { answers }),
-      };
+      const facts = { unwritable, evictions, answers, replicas: await replicas(stored) };
+      const snapshot = { ...objects, ...stored, ...settings(), ...facts, nodes, otherNodes: [...others.values()] };
       const { target } = snapshot;
-      const writable: Gate = (node) =>
-        skipped.has(nameOf(node)) ? { code: 'NODES_SKIPPED', cause: skipped.get(nameOf(node))! } : undefined;
       const refusals: Refusals = new Map();
       const asked = {
-        gates: [writable, ...gates.map((gate) => noting(gate, refusals))],
+        gates: gates.map((gate) => noting(gate, refusals)),
         isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
       };
       const found = planNodes(snapshot, policy, now, asked);
-      const source = withGardenersNodes(found, matched.filter(isGardeners));
-      if (source !== found) options.onWarning?.(source.blocker!.detail);
-      const status = statusOf(source);
+      const plan = withGardenersNodes(found, matched.filter(isGardeners));
+      if (plan !== found) options.onWarning?.(plan.blocker!.detail);
       // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
-      const updating = isOver(status.state) ? lease && null : awayAfter(source, status).join();
-      const annotations = { [recordAnnotation]: source.record, [targetAnnotation]: target, [updatingAnnotation]: updating };
+      const updating = isOver(plan.poolStatus) ? lease && null : awayAfter(plan).join();
+      const annotations = { [recordAnnotation]: plan.record, [targetAnnotation]: target, [updatingAnnotation]: updating };
       const described = describeNodesLease(lease, { ...snapshot, labels, policy, options: asked, refusals });
       const metadata =
-        source.record === stored.record ? described : { ...described, annotations: { ...described?.annotations, ...annotations } };
-      const writes = metadata === undefined ? [] : [leaseWrite(address, lease, metadata)];
-      const requeueAt = source.requeueAfter === undefined ? undefined : new Date(now.getTime() + source.requeueAfter).toISOString();
-      return { snapshot, plan: { ...source, ...status, source, target, writes, requeueAt } };
+        plan.record === stored.record ? described : { ...described, annotations: { ...described?.annotations, ...annotations } };
+      return {
+        plan,
+        snapshot,
+        steps: [...(metadata === undefined ? [] : [leaseStep(address, lease, metadata)]), ...plan.decisions],
+        requeueAt: now.getTime() + (plan.requeueAfter ?? Infinity),
+        stored: () => ({ isRunning: annotationOf(lease, updatingAnnotation) !== undefined }),
+      };
     },
-    kindOf: () => 'record',
-    startsRollout: ({ state, target }, lease) => state !== 'done' && annotationOf(lease, targetAnnotation) !== target,
-    updating: (lease) => annotationOf(lease, updatingAnnotation)?.split(','),
     evictedWorkloads: (lease) => evictedWorkloads({ record: annotationOf(lease, recordAnnotation) }),
   };
 }
@@ -168,11 +143,13 @@ function noting(gate: Gate, refusals: Refusals): Gate {
 const annotationOf = (lease: KubeObject | undefined, key: string): string | undefined => lease?.metadata?.annotations?.[key];
 
 /** Of two replicas that read the same Lease, or none, only one succeeds. */
-function leaseWrite(object: NodeRolloutOptions['lease'], lease: KubeObject | undefined, metadata: object): Write {
+function leaseStep(object: NodeRolloutOptions['lease'], lease: KubeObject | undefined, metadata: object): Step {
   const address = { store: 'target', resource: resources.leases, object } as const;
-  return lease === undefined
-    ? { ...address, verb: 'create', body: { metadata: { ...object, ...metadata } } }
-    : { ...address, verb: 'patch', type: 'merge', body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...metadata } } };
+  const write: Write =
+    lease === undefined
+      ? { ...address, verb: 'create', body: { metadata: { ...object, ...metadata } } }
+      : { ...address, verb: 'patch', type: 'merge', body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...metadata } } };
+  return { kind: 'record', subject: `Lease/${object.name}`, why: write.verb, writes: [write], isRequired: true, isRecord: true };
 }
 
 /** machine-controller-manager acts on the same marks, so it would update such a node a second time. */
@@ -183,33 +160,15 @@ function withGardenersNodes(plan: NodesPlan, nodes: readonly Node[]): NodesPlan 
   if (nodes.length === 0 || (!plan.isComplete && plan.nodes.length > 0)) return plan;
   const cause = `Gardener updates ${listed(nodes.map(nameOf))}, as the label ${marks.pool} shows`;
   const help = 'choose labels that match only nodes without a Machine';
-  return { ...plan, isComplete: false, blocker: { code: 'MANAGED_ELSEWHERE', cause, help, detail: `${cause}; ${help}` } };
-}
-
-const needsPerson = (blocker: Blocker | undefined): boolean =>
-  own<{ readonly needs?: string }>(blockerCodes, blocker?.code ?? '')?.needs === 'person';
-
-/** The plan in the words of the Events and metrics. */
-function statusOf({ isComplete, blocker, nodes: reports }: NodesPlan): Pick<NodePoolPlan, 'state' | 'nodes'> {
-  const nodes = reports.map((report) => ({ name: report.node, state: stateOf(report), detail: report.detail }));
-  if (isComplete) return { nodes, state: 'done' };
-  if (nodes.some(({ state }) => state === 'updating')) return { nodes, state: 'rolling' };
-  const open = reports.filter(({ isUpdated }) => !isUpdated);
-  if (open.length > 0 && open.every(({ waitsFor }) => waitsFor === 'HELD')) return { nodes, state: 'held' };
-  return { nodes, state: needsPerson(blocker) || nodes.some(({ state }) => state === 'failed') ? 'stopped' : 'waiting' };
+  const blocker: Blocker = { code: 'MANAGED_ELSEWHERE', cause, help, detail: `${cause}; ${help}` };
+  return { ...plan, isComplete: false, blocker, poolStatus: { ...plan.poolStatus, state: 'stopped', blocker, needsPerson: blocker } };
 }
 
 /** The nodes that are not back once the plan is applied. At most as many as a pool has slots, so that they fit beside the record. */
-const awayAfter = ({ decisions }: NodesPlan, { nodes }: Pick<NodePoolPlan, 'nodes'>): readonly string[] =>
+const awayAfter = ({ decisions, poolStatus }: NodesPlan): readonly string[] =>
   [
-    ...decisions.filter(({ kind }) => kind === 'select').map(({ subject }) => subject.replace('Node/', '')),
-    ...nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ name }) => name),
+    ...new Set([
+      ...decisions.filter(({ kind }) => kind === 'select').map(({ subject }) => subject.replace('Node/', '')),
+      ...poolStatus.nodes.filter(({ state }) => state === 'updating' || state === 'failed').map(({ name }) => name),
+    ]),
   ].slice(0, 200);
-
-function stateOf({ phase, isUpdated, waitsFor, blocker }: NodeReport): NodePoolPlan['nodes'][number]['state'] {
-  if (waitsFor === 'SET_ASIDE') return 'waiting';
-  if (phase === 'Failed') return 'failed';
-  // `until` is when such a node begins to count as failed.
-  if (waitsFor === 'NODE_LOST' || waitsFor === 'NODE_WORSE') return blocker.until === undefined ? 'failed' : 'updating';
-  return isUpdated ? 'done' : holdsSlot(phase) ? 'updating' : 'waiting';
-}

@@ -1,6 +1,6 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { controllerOf, isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
-import { type KubeObject, listAll, type ObjectReference } from '@gardener-inplace/kube-runtime';
+import { type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
 import { readNode } from '../loop/cached-objects.js';
 import { type ClusterCaches, isTaken, nodeNameOf, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
@@ -9,7 +9,6 @@ import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
 import { belongsTo, namespaceOf, objectsOf, workloadsAround } from '../loop/workloads.js';
-import { createWatchCheck } from './outage.js';
 
 /** A pool that is known by the labels of its nodes, and keeps its record in a Lease. */
 export interface NodePoolSource {
@@ -17,7 +16,7 @@ export interface NodePoolSource {
   readonly pool: string;
   /** A node with all of these labels belongs to the pool. */
   readonly labels: Readonly<Record<string, string>>;
-  readonly lease: ObjectReference;
+  readonly lease: { readonly namespace: string; readonly name: string };
   readonly policy: PoolPolicy;
   /** Whether to read a node that has just left the pool, to tell it from one that is gone. That takes the right to get nodes. */
   readonly followsLeavers?: boolean;
@@ -36,7 +35,7 @@ export type NodePoolObjects = Required<NodeObjects> & Polled;
 
 /** Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the cluster. */
 export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'> {
-  /** Begins a pass. Rejects while a watch stays broken. */
+  /** Begins a pass. */
   poll(signal: AbortSignal): Promise<Polled>;
   /** Adds the rest from the caches. */
   cached(polled: Polled): NodePoolObjects;
@@ -46,19 +45,14 @@ export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod
   otherNodes(this: void): readonly Node[];
   /** No rollout is running, so pods and budgets do not matter until the next `cached`. */
   ignoreWorkloads(): void;
-  /** Call it after each failure of a watch. */
-  onWatchFailure(): void;
 }
-
-const brokenMilliseconds = 1000;
 
 const noInterest = { nodes: new Set<string>(), namespaces: new Set<string>(), workloads: new Set<string>() };
 
-export function createNodePoolReader({ target, caches, enqueue }: Loop, source: NodePoolSource): NodePoolReader {
+export function createNodePoolReader({ target, caches }: Loop, source: NodePoolSource): NodePoolReader {
   const { pool, policy } = source;
   const labels = Object.entries(source.labels);
   const isMember = (node: KubeObject): boolean => hasLabels(node, source.labels);
-  const checks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
   let interest = noInterest;
 
   function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Required<NodeObjects> {
@@ -73,13 +67,6 @@ export function createNodePoolReader({ target, caches, enqueue }: Loop, source: 
 
   return {
     async poll(signal) {
-      // The cache of a watch that stays broken would hide a canary whose pods crash.
-      const broken = checks.map((check) => check()).find((failure) => failure !== undefined);
-      if (broken !== undefined) {
-        // Looking again costs no request, so it need not wait for the backoff.
-        enqueue(pool, brokenMilliseconds);
-        throw broken;
-      }
       const shootInfo = policy.window === 'shoot' ? await readShootInfo(target, signal) : undefined;
       return { shootInfo, lease: await find(target, resources.leases, source.lease, signal) };
     },
@@ -103,7 +90,6 @@ export function createNodePoolReader({ target, caches, enqueue }: Loop, source: 
     },
     otherNodes: () => valuesOf(caches.nodes.list().filter((node) => !isMember(node))),
     ignoreWorkloads: () => void (interest = noInterest),
-    onWatchFailure: () => checks.forEach((check) => check()),
     poolsOfNode: (node) =>
       isMember(node) || (interest !== noInterest && (isTaken(node) || interest.nodes.has(nameOf(node)))) ? [pool] : [],
     poolsOfPod: (pod) => (interest.nodes.has(nodeNameOf(pod)) || belongsTo(interest.workloads, pod) ? [pool] : []),

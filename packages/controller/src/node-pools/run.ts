@@ -9,20 +9,19 @@ import {
   StartError,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import type { Decision, NodeObjects } from '@gardener-inplace/state-machine';
+import type { NodeObjects } from '@gardener-inplace/state-machine';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
+import type { Step } from '../loop/driver.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
-import { createNodePoolDriver, isRecordWrite } from './driver.js';
-import { createObserver } from './observe.js';
+import { createNodePoolDriver, type NodePoolKind, type NodePoolPlan } from './driver.js';
 import { createOutage, isListing, mayPass, outageMilliseconds } from './outage.js';
-import type { NodePoolPlan, NodePoolPlanner } from './planner.js';
 import { drainCheckObjects } from './reader.js';
 
 type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
 /** `ConductorOptions` describes them. */
-export interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOptions['calling']> {
+interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOptions['calling']> {
   readonly target: KubeClient;
   readonly isFinal?: ((plan: P) => boolean) | undefined;
   readonly dryRun?: 'client' | 'server' | undefined;
@@ -32,7 +31,6 @@ export interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<
   readonly onWatching?: ((checks: { readonly live: Check; readonly ready: Check }) => void) | undefined;
   readonly onStart?: ((plan: P, objectsOf: ObjectsOf) => Promise<void> | void) | undefined;
   readonly onPlan?: ((plan: P, objectsOf: ObjectsOf) => void) | undefined;
-  readonly onWrite?: ((write: P['writes'][number]) => void) | undefined;
   readonly onApplied?: ((plan: P, snapshot: S) => void) | undefined;
   readonly onWarning?: ((text: string) => void) | undefined;
 }
@@ -48,7 +46,7 @@ const toleratedConflicts = 5;
 
 /** Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too long. */
 export async function runNodePool<P extends NodePoolPlan, S>(
-  planner: NodePoolPlanner<P, S>,
+  kind: NodePoolKind<P, S>,
   options: NodePoolOptions<P, S>,
   signal: AbortSignal,
 ): Promise<P | undefined> {
@@ -82,12 +80,11 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     else endWith({ error });
   }
 
-  function onRefused({ subject, writes }: Decision, { error, isOvertaken }: Refusal): void {
+  function onRefused({ subject, isRecord }: Step, { write, error, isOvertaken }: Refusal): void {
     if (dryRun !== undefined) return endWith({ error });
     if (error === undefined) return;
-    const write = writes.find(isRecordWrite);
-    // The driver goes on without a node that refuses every write.
-    if (write === undefined) return isOvertaken ? undefined : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
+    // The loop goes on without a node that refuses every write.
+    if (!isRecord) return isOvertaken ? undefined : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
     const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
     if (isOvertaken) {
       const why = `${lease} changes faster than it can be written to`;
@@ -97,7 +94,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     if (write.verb !== 'create' || error.code !== 403) return onFailure(error);
     const why = `${lease} ${hasSeenLease ? 'is gone' : 'does not exist'} and may not be created`;
     const [detail, help] = [`${why} (${error.message})`, 'apply the manifests again, or create an empty Lease with that name'];
-    const missing = new StartError('LEASE_MISSING', { where: `pool ${planner.pool}`, detail, help });
+    const missing = new StartError('LEASE_MISSING', { where: `pool ${kind.pool}`, detail, help });
     if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds) return endWith({ error: missing });
     waitOut(missing, `${detail}; ${help}`, why);
   }
@@ -117,6 +114,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     log: silentLogger,
     clock,
     metrics,
+    recorder: dryRun === undefined ? options.recorder : undefined,
     settleMilliseconds,
     calling: { allowCommands, describeTarget, onAnswer },
     // The outage decides when to give up.
@@ -124,30 +122,24 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     onVolumesRefused: () => onWarning('may not list PersistentVolumes, so pods that are tied to their node are not noticed'),
     onReconciled: () => void (lastPass = clock.monotonic()),
   });
-  const observer = createObserver(planner, dryRun === undefined ? options.recorder : undefined, loop.metrics);
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
-  const driver = createNodePoolDriver(loop, planner, {
+  const driver = createNodePoolDriver(loop, kind, {
     isFinal: options.isFinal ?? (() => false),
     isDryRun: dryRun !== undefined,
-    onStart: ({ plan }) => options.onStart?.(plan, objectsOf),
-    onPlan({ plan, objects }) {
-      hasSeenLease ||= objects.lease !== undefined;
+    onStart: (plan) => options.onStart?.(plan, objectsOf),
+    onPlan(plan, { lease }) {
+      hasSeenLease ||= lease !== undefined;
       options.onPlan?.(plan, objectsOf);
     },
-    onWrite(write, planned) {
-      if (isRecordWrite(write)) [hasSeenLease, conflicts] = [true, 0];
-      observer.written(write, planned);
-      options.onWrite?.(write);
+    onStep(step, refusal) {
+      if (refusal !== undefined) onRefused(step, refusal);
+      else if (step.isRecord) [hasSeenLease, conflicts] = [true, 0];
     },
-    onDecision: (decision, planned) => observer.decided(decision, planned),
-    onRefused,
-    onStuck: (node, cause, planned) => observer.stuck(node, cause, planned),
-    onApplied(planned) {
+    onApplied(plan, snapshot) {
       outage.end();
       [unready, conflicts] = [undefined, 0];
-      observer.applied(planned);
-      options.onApplied?.(planned.plan, planned.snapshot);
-      if (dryRun !== undefined) endWith(planned);
+      options.onApplied?.(plan, snapshot);
+      if (dryRun !== undefined) endWith({ plan });
     },
     onFinal: (plan) => endWith({ plan }),
     onFailure(error, source) {

@@ -1,5 +1,5 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { isKubeError, listAll, systemClock } from '@gardener-inplace/kube-runtime';
+import { type Clock, isKubeError, type KubeClient, listAll, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   conductorLease,
   type ConductorPlan,
@@ -10,7 +10,6 @@ import {
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
-import type { NodePoolOptions } from './run.js';
 
 /** Looks after the marks that a conductor sets ahead of a drain: the taint that closes a node, and the request to stage. It is safe to lose. */
 export interface UnusedMarks {
@@ -28,7 +27,15 @@ export interface UnusedMarks {
   withdraw(): Promise<void>;
 }
 
-type Options = NodePoolOptions<ConductorPlan, ConductorSnapshot> & { readonly pool: string };
+/** `ConductorOptions` describes them. */
+interface Options {
+  readonly target: KubeClient;
+  readonly pool: string;
+  readonly dryRun?: string | undefined;
+  readonly clock?: Clock | undefined;
+  readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
+  readonly onWarning?: ((text: string) => void) | undefined;
+}
 
 const retryMilliseconds = 60_000;
 /** Well within the 30 seconds that a pod has to stop. */

@@ -1,0 +1,74 @@
+// Finds nodes that cannot be written to, so that one of them does not stop its pool.
+import { resources } from '@gardener-inplace/api';
+import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
+import type { Decision, Write } from '@gardener-inplace/state-machine';
+import type { Refusal } from './perform.js';
+
+/** One or two conflicts are routine: kubelets write too. */
+const toleratedRefusals = 2;
+const shortestMilliseconds = 15_000;
+/**
+ * A slot whose write was denied is freed by the node's next change, and a kubelet reports at least every five minutes. The range of the
+ * alerts on failing requests has to be longer than this.
+ */
+const longestMilliseconds = 10 * 60_000;
+/** A restarting API server refuses writes too, but not for this long. */
+const lastingMilliseconds = 90_000;
+/** These are mostly answers to every request. A rollout continues soon after such an outage, so their pause does not grow. */
+const outageCodes: ReadonlySet<number | undefined> = new Set([0, 401, 429, 502, 503, 504]);
+
+interface Fault {
+  readonly refusals: number;
+  readonly since: number;
+  readonly last: number;
+  readonly until: number;
+  readonly cause: string;
+  readonly isLasting: boolean;
+  /** The step that was denied; a policy may allow all others. Undefined after a conflict. */
+  readonly denied: Decision['kind'] | undefined;
+  /** The version of the node that the write expected. */
+  readonly version: string | undefined;
+}
+
+/** The node that a write changes. */
+export const nodeOf = ({ resource, verb, object }: Write): string | undefined =>
+  resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
+
+/** For one pool. Its state is safe to lose. `onLasting` is called once, when the refusals have lasted. */
+export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (node: string, cause: string) => void) {
+  const known = new Map<string, Fault>();
+  const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
+  return {
+    refused(kind: Decision['kind'], { write, isOvertaken, why, error }: Refusal): void {
+      const [node, now] = [nodeOf(write), clock.monotonic()];
+      if (node === undefined) return;
+      const version = 'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
+      const before = known.get(node);
+      // The cache is behind, which is not the node's fault.
+      if (isOvertaken && before !== undefined && before.version === version && now - before.last < shortestMilliseconds) return;
+      const { refusals = 0, since = now } = before ?? {};
+      const pause = refusals < toleratedRefusals ? 0 : shortestMilliseconds * 2 ** (refusals - toleratedRefusals);
+      const cause = isOvertaken
+        ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
+        : `writes to the node fail with ${why}`;
+      const isLasting = pause > 0 && now - since >= lastingMilliseconds;
+      const until = now + Math.min(pause, outageCodes.has(error?.code) ? shortestMilliseconds : longestMilliseconds);
+      const denied = isOvertaken ? undefined : kind;
+      known.set(node, { refusals: refusals + 1, since, last: now, until, cause, isLasting, denied, version });
+      if (isLasting && !before?.isLasting) onLasting(node, cause);
+    },
+    written(kind: Decision['kind'], writes: readonly Write[]): void {
+      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) if ((known.get(node)?.denied ?? kind) === kind) known.delete(node);
+    },
+    /** Whether the write tries a node again that has been refusing for long. */
+    isRetry: (write: Write): boolean => {
+      const fault = known.get(nodeOf(write) ?? '');
+      return fault?.isLasting === true && fault.until <= clock.monotonic();
+    },
+    /** The nodes to leave out for now, each with the reason. */
+    unwritable: (): Readonly<Record<string, string>> => Object.fromEntries(skipped().map(([node, { cause }]) => [node, cause])),
+    /** Milliseconds until one of these nodes is tried again. */
+    nextRetry: (nodes: readonly string[]): number =>
+      Math.max(0, Math.min(...nodes.map((node) => (known.get(node)?.until ?? Infinity) - clock.monotonic()))),
+  };
+}
