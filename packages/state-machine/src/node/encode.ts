@@ -1,7 +1,7 @@
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './decode.js';
-import { type Claim, claimId, type NodeMarks } from './marks.js';
+import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
 import {
   hasSoftTaint,
@@ -131,12 +131,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     // Agents obey the condition, so it has to go in either vocabulary.
     if (found.reason === 'ReadyForUpdate') draft.condition = verdict(draft, found, now);
   },
-  'start over': (draft, found, { now, keepsSelection = false }) => {
+  'start over': (draft, found, { now, keepsSelection = false }, node) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
     for (const annotation of [marks.readyFor, marks.readySince]) draft.annotations[annotation] = null;
     // With both labels and this condition, a machine controller would drain the node. In an automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
-    if (found.reason !== undefined && !isWaiting.has(found.reason)) draft.condition = conditionAt('CandidateForUpdate', now);
+    if (found.reason !== undefined && (!isWaiting.has(found.reason) || hasRetryRequest(node)))
+      draft.condition = conditionAt('CandidateForUpdate', now);
   },
   'add success': (draft, _, { vocabulary, now }) => {
     if (vocabulary === 'gep') draft.labels[marks.updateSuccessful] = 'true';

@@ -54,6 +54,15 @@ export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}
 /** The node's `InPlaceUpdate` condition. */
 export const inPlaceCondition = (node: Node): Condition | undefined => findCondition(node, marks.inPlaceCondition);
 
+/**
+ * Whether a person has retried the update as Gardener's manual says, by appending a second condition with this message.
+ *
+ * @source gardener v1.155, docs/usage/shoot-operations/shoot_updates.md
+ */
+export const hasRetryRequest = ({ status }: Node): boolean =>
+  status?.conditions?.some(({ type, message }) => type === marks.inPlaceCondition && message === 'Retrying failed in-place update') ===
+  true;
+
 /** Reads every mark in either vocabulary. */
 export function readMarks(node: Node): NodeMarks {
   const labels = labelsOf(node);

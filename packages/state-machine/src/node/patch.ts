@@ -1,7 +1,7 @@
 import { type Condition, marks, type Node, resources, type Taint } from '@gardener-inplace/api';
 import type { Write } from '../objects/write.js';
 import { mergeCondition } from './condition.js';
-import { inPlaceCondition } from './marks.js';
+import { hasRetryRequest, inPlaceCondition } from './marks.js';
 import { taintOwnerAnnotation } from './soft-taint.js';
 
 /** One patch of one node. `metadata.resourceVersion` in the body is its precondition. */
@@ -24,7 +24,9 @@ export interface Draft {
 export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   const spec = specOf(node, draft);
   const hasSpec = spec !== undefined;
-  const hasCondition = draft.condition !== undefined && draft.condition.reason !== inPlaceCondition(node)?.reason;
+  // A merge would change only the first of two conditions, and the request would stay for ever.
+  const removal = draft.condition !== undefined && hasRetryRequest(node) ? [{ type: marks.inPlaceCondition, $patch: 'delete' }] : [];
+  const hasCondition = draft.condition !== undefined && (draft.condition.reason !== inPlaceCondition(node)?.reason || removal.length > 0);
   // The status subresource ignores `spec`, so the cordon and the taint are not written and must not get an owner.
   if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
   if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation]) draft.annotations[taintOwnerAnnotation] = '';
@@ -37,7 +39,7 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   if (hasCondition)
     return {
       subresource: 'status',
-      body: { metadata, status: { conditions: [mergeCondition(inPlaceCondition(node), draft.condition!)] } },
+      body: { metadata, status: { conditions: [...removal, mergeCondition(inPlaceCondition(node), draft.condition!)] } },
     };
   if (labels === undefined && annotations === undefined && !hasSpec) return undefined;
   return { subresource: undefined, body: hasSpec ? { metadata, spec } : { metadata } };

@@ -36,6 +36,7 @@ export function strategicPatch(target: object, patch: object): object {
   const before = (target as typeof merged).status?.conditions ?? [];
   const wanted = (patch as typeof merged).status?.conditions;
   if (wanted === undefined) return merged;
-  const conditions = [...before.filter(({ type }) => !wanted.some((condition) => condition.type === type)), ...wanted];
+  const kept = before.filter(({ type }) => !wanted.some((condition) => condition.type === type));
+  const conditions = [...kept, ...wanted.filter((condition) => !('$patch' in condition))];
   return { ...merged, status: { ...merged.status, conditions } };
 }

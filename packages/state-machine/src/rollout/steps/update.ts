@@ -2,6 +2,7 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { isRunOver, readyMarkSince } from '../../node/decode.js';
 import { claimTime, formatRefusal, refusalOf } from '../../node/history.js';
+import { hasRetryRequest } from '../../node/marks.js';
 import { transitionFor } from '../../node/transitions.js';
 import { timeoutOf } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
@@ -84,6 +85,8 @@ function watchDeadline(rollout: UpdateContext, each: RolloutNode): Decision | un
 
 function acceptFailure(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   if (!isByPerson(each) && isOutdatedClaim(each)) return retarget(rollout, each);
+  const retry = hasRetryRequest(each.node) && each.marks.claim !== undefined ? retarget(rollout, each) : undefined;
+  if (retry !== undefined) return { ...retry, why: 'a person asked for a retry' };
   // The ready mark of an overdue node stays, so that a late success still counts.
   return each.isOverdue ? undefined : acknowledge(rollout, each, 'failed');
 }
