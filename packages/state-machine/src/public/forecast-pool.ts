@@ -9,12 +9,15 @@ import { forecastConductor } from '../drivers/manual/forecast.js';
 import type { NodePool } from '../drivers/manual/node-pools.js';
 import { readConductorRecord } from '../drivers/manual/record.js';
 import { runningPolicy } from '../drivers/manual/running-policy.js';
+import { rolloutOfNodes } from '../drivers/nodes/driver.js';
 import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
-import type { InPlacePoolSnapshot } from '../drivers/nodes/types.js';
+import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
 import { timeoutOf } from '../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import type { RolloutAssumptions } from '../rollout/forecast/assumptions.js';
+import { forecastInput } from '../rollout/forecast/input.js';
+import { simulate } from '../rollout/forecast/simulate.js';
 import type { RolloutForecast } from '../rollout/forecast/types.js';
 import type { NamedPool } from './pool-snapshots.js';
 
@@ -44,6 +47,9 @@ export interface PoolForecast {
   readonly caveats: readonly ('POLICY_IGNORED' | 'POLICY_UNKNOWN' | 'BUDGET_RAISED' | 'RECORD_UNREADABLE' | 'NOT_REPORTED')[];
 }
 
+/** The arguments of `planNodes`. */
+type NodesPool = NodesSnapshot & { readonly policy: PoolPolicy; readonly options?: NodesOptions };
+
 /**
  * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`. Use it to
  * tell when a rollout will end, or to try a policy. An InPlacePool has its own policy by default, and its nodes that have not reported
@@ -51,10 +57,11 @@ export interface PoolForecast {
  *
  * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
  */
-export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot, options: ForecastPoolOptions): PoolForecast {
+export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot | NodesPool, options: ForecastPoolOptions): PoolForecast {
   requireOptions('forecastPool', options, ['now']);
   const now = requireTimestamp(options.now, 'forecastPool: now');
   if ('review' in pool) return ofInPlacePool(pool, now, options);
+  if ('target' in pool) return ofNodes(pool, now, options);
   if (!('snapshot' in pool)) return conducted(pool.name, pool.cluster, options);
   const view = viewPool(pool.snapshot);
   const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? view.snapshot.pods ?? [] });
@@ -83,6 +90,15 @@ function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string, options: Fore
   const pool = { ...snapshot.pool, spec: { ...spec, policy: { ...(options.policy ?? spec.policy), ...options.changes } } };
   const { isAssumed, ...forecast } = forecastInPlacePool({ ...snapshot, pool, pods, budgets }, { ...options, now }, afterEndsAt);
   return { ...forecast, isConducted: false, caveats: isAssumed ? ['NOT_REPORTED'] : [] };
+}
+
+function ofNodes({ policy: own, options: asked = {}, ...snapshot }: NodesPool, now: string, options: ForecastPoolOptions): PoolForecast {
+  const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? snapshot.pods });
+  const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
+  const policy = { ...(options.policy ?? own), ...options.changes };
+  const found = rolloutOfNodes({ ...snapshot, pods, budgets }, resolvePolicy(policy), now, asked).rollout;
+  const rollout = simulate('forecastPool', forecastInput(found), { ...options, now });
+  return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: found.policy.drainTimeoutMilliseconds, caveats: [] };
 }
 
 function caveatsOf(view: PoolView, policy: PoolPolicy, options: ForecastPoolOptions): PoolForecast['caveats'] {

@@ -69,7 +69,7 @@ const statedPolicy = (policy: PoolPolicy): object =>
  * @param pool with `refusals`: what the program's gates answered in the last plan, by node name
  */
 export function describeNodesLease(
-  lease: { readonly metadata?: Input<ObjectMeta> } | undefined,
+  lease: { readonly metadata?: Input<ObjectMeta> | undefined } | undefined,
   pool: Omit<LeasedPool, 'record' | 'doubt'> & { readonly refusals: ReadonlyMap<string, Refusal> },
 ): { readonly labels: Readonly<Record<string, string>>; readonly annotations: Readonly<Record<string, string>> } | undefined {
   const { labels, target, setAside, options } = pool;
@@ -121,7 +121,10 @@ function isDescription(value: unknown): value is Description {
  * @param allNodes every node of the cluster
  * @returns the error `LEASE_UNREADABLE` if the description is missing or damaged
  */
-export function readNodesLease(lease: { readonly metadata?: Input<ObjectMeta> }, allNodes: readonly Input<Node>[]): Result<LeasedPool> {
+export function readNodesLease(
+  lease: { readonly metadata?: Input<ObjectMeta> | undefined },
+  allNodes: readonly Input<Node>[],
+): Result<LeasedPool> {
   const { name = '', annotations = {} } = readableMetadata(lease);
   const found = parseJson(annotations[marks.nodesPool] ?? '');
   const target = annotations[targetAnnotation] ?? (isRecord(found) && found['target']);

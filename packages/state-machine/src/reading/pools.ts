@@ -11,11 +11,12 @@ import { answerOf } from '../drivers/nodes/reports.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 import { readableMetadata, readableNode } from '../objects/read.js';
+import { readNodesLease } from '../public/nodes-lease.js';
 import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
 import { conductorProgress } from '../public/rollouts.js';
 import type { RolloutProgress } from '../rollout/record/progress.js';
 
-/** Everything but the pods. Pass the conductors' Leases, or a conducted rollout is misjudged. */
+/** Everything but the pods. Pass the Leases of conductors and of `runNodeRollout`, or their rollouts are misjudged. */
 export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {
   readonly leases?: readonly ConductorSnapshot['lease'][] | undefined;
   readonly inPlacePools?: readonly InPlacePool[] | undefined;
@@ -40,7 +41,18 @@ export const poolsOf = (objects: Objects, nodes: readonly PoolNode[], now: strin
     const progress = parseNodesRecord(pool.status?.record ?? '')?.progress;
     return { name: nameOf(pool), isDriven: true, members, pending, progress: progress ? [progress] : [] };
   }),
+  ...(objects.leases ?? []).flatMap((lease) => (lease === undefined ? [] : leasedPool(lease, nodes, objects))),
 ];
+
+function leasedPool(lease: NonNullable<ConductorSnapshot['lease']>, nodes: readonly PoolNode[], objects: Objects): Pool | [] {
+  const read = readNodesLease(lease, objects.nodes);
+  if (!read.ok) return [];
+  const names = new Set(read.value.nodes.map(({ metadata }) => metadata?.name));
+  const members = nodes.filter(({ name }) => names.has(name));
+  const progress = parseNodesRecord(read.value.record ?? '')?.progress;
+  const pending = members.filter(({ phase }) => phase !== 'Idle');
+  return { name: readableMetadata(lease).name ?? '', isDriven: true, members, pending, progress: progress ? [progress] : [] };
+}
 
 function gardenerPools(objects: Objects): readonly Pool[] {
   const conducted = (pool: string): readonly RolloutProgress[] =>
