@@ -65,8 +65,11 @@ export const commands: readonly Command[] = [
     summary: 'show the progress of pools and what each node is waiting for',
     about:
       'Target versions come from updated nodes or, until there is one, from the Secret of the node agents if you may read it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f; add inplacepools if you use them.',
-    flags: [...pools, 'watch'],
-    example: 'kubectl inplace status gpu -n shoot--dev--demo',
+    flags: [...pools, 'watch', 'wait', 'timeout'],
+    switches: ['wait'],
+    flagHelp: { wait: 'wait until the pools are complete, or one needs a person' },
+    example: 'kubectl inplace status gpu -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
+    exitCodes: { 1: 'with --wait: a pool needs a person, its state is unknown, or the time is up' },
     load: () => import('./commands/status.js'),
   },
   {

@@ -34,7 +34,7 @@ export async function withCluster<T>(
   observe?: (facts: RequestFacts) => void,
 ): Promise<T> {
   const { flags, signal, env } = call;
-  const timeoutMilliseconds = requestTimeout(call);
+  const timeoutMilliseconds = timeLimitOf(call, 'request-timeout');
   const clock = createServerClock();
   const onRequest = (facts: RequestFacts): void => [clock.observe, observe].forEach((each) => each?.(facts));
   const opened: ClosableKubeClient[] = [];
@@ -69,14 +69,15 @@ async function namespaceOf(call: Call, { contextNamespace }: ClosableKubeClient)
   return call.flags.namespace ?? contextNamespace ?? (await inClusterNamespace()) ?? 'default';
 }
 
-function requestTimeout({ flags, command }: Call): number | undefined {
-  const text = flags['request-timeout'];
+/** In milliseconds. Undefined if the flag is not given. */
+export function timeLimitOf({ flags, command }: Call, flag: 'request-timeout' | 'timeout'): number | undefined {
+  const text = flags[flag];
   if (text === undefined) return undefined;
   // As kubectl's: a bare number is in seconds, and 0 sets no limit.
   const milliseconds = readDuration(/^\d+$/.test(text) ? `${text}s` : text);
   if (milliseconds !== undefined) return milliseconds === 0 ? Infinity : milliseconds;
   throw new Problem('USAGE', {
-    where: `kubectl inplace ${command} --request-timeout`,
+    where: `kubectl inplace ${command} --${flag}`,
     detail: `${JSON.stringify(text)} is not a valid duration`,
     help: 'for example 10s or 1m',
   });

@@ -1,5 +1,6 @@
 import { marks, resources, type Secret } from '@gardener-inplace/api';
-import { isKubeError, type KubeObject, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { isKubeError, type KubeObject, listAll, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
   assignmentOf,
@@ -12,6 +13,7 @@ import {
   needsChecksum,
 } from '@gardener-inplace/state-machine';
 import { type ClusterObjects, conductorFacts, type LoadedPools, type NeededPods, shootInfoName } from '../pools/find-pool.js';
+import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
 import type { Cluster } from './cluster.js';
 import { readConfiguredVersions } from './configured-versions.js';
 
@@ -43,54 +45,58 @@ export async function readConductorLeases(
   return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
 }
 
+/** The Leases of pools under `runNodeRollout`. A user who may not list those of all namespaces may still see the one of `-n`. */
+export async function listPoolLeases({ target, namespace, options }: Cluster): Promise<readonly KubeObject[]> {
+  const list = (where?: string) =>
+    ifVisible(listAll(target, resources.leases, { ...options, namespace: where, labelSelector: marks.nodesPool }));
+  return ((await list()) ?? (namespace === undefined ? undefined : await list(namespace)))?.items ?? [];
+}
+
 /** Adds what not every user may read: leaders, the maintenance window, the agents' configuration and the size of awaited workloads. */
-export async function withFacts(
-  cluster: Cluster,
-  { pools, nodePools, plainPools, objects }: LoadedPools,
-  needed: NeededPods,
-): Promise<LoadedPools> {
+export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds: PoolsByKind, needed: NeededPods): Promise<LoadedPools> {
+  const { withMachines, nodesAlone, inPlace, leased } = kinds;
   const { target, options } = cluster;
   const namespaces = [...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? ''))];
   const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
-  const hasVersionRules = needed !== 'none' && plainPools.some(({ pool }) => pool.spec.kubernetesVersion !== undefined);
+  const hasVersionRules = needed !== 'none' && inPlace.some((pool) => pool.spec.kubernetesVersion !== undefined);
   const [led, configMap, serverVersion] = await Promise.all([
-    withLeaders(cluster, pools, leaders),
+    withLeaders(cluster, withMachines, leaders),
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
     hasVersionRules ? readServerVersion(target, options) : undefined,
   ]);
   const shootInfo = configMap?.data && { shootInfo: configMap.data };
   const { nodes, pods = [] } = objects;
-  const isAsked = poolsAskedAbout(needed, objects);
+  const isAsked = poolsAskedAbout(needed, objects, kinds);
   const snapshots = [
-    ...pools.filter(({ name }) => isAsked(name)).map(({ snapshot }) => snapshot),
-    ...[...pools, ...nodePools]
+    ...withMachines.filter(({ name }) => isAsked(name)).map(({ snapshot }) => snapshot),
+    ...[...withMachines, ...nodesAlone]
       .filter(({ name }) => isAsked(name))
       .map(({ name }) => ({ lease: conductorFacts(objects, name).lease, pods })),
-    ...plainPools.filter(({ name }) => isAsked(name)).map(({ pool }) => ({ record: pool.status?.record, pods })),
+    ...inPlace.filter((pool) => isAsked(nameOf(pool))).map((pool) => ({ record: pool.status?.record, pods })),
+    ...leased.filter(({ name }) => isAsked(name)).map(({ record }) => ({ record, pods })),
   ];
   const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
-  return {
-    pools: led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } })),
-    nodePools,
-    plainPools,
+  const facts = {
+    ...{ ...shootInfo, replicas, serverVersion },
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
-    objects: {
-      ...objects,
-      ...shootInfo,
-      replicas,
-      serverVersion,
-      configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
-    },
+    configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
   };
+  const completed = led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } }));
+  return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines: completed });
 }
 
 /** The workloads of other pools would all seem to lack pods, since those were not read. */
-function poolsAskedAbout(needed: NeededPods, { nodes, inPlacePools = [] }: ClusterObjects): (pool: string) => boolean {
+function poolsAskedAbout(
+  needed: NeededPods,
+  { nodes, inPlacePools = [] }: ClusterObjects,
+  { leased }: PoolsByKind,
+): (pool: string) => boolean {
   if (typeof needed === 'string' || needed.about === 'drains') return () => needed === 'all';
   const { subject } = needed;
   const node = nodes.find(({ metadata }) => metadata?.name === subject);
   const ofNode = node === undefined ? [] : [node.metadata?.labels?.[marks.pool], ...assignmentOf(node, inPlacePools).selectedBy];
-  return (pool) => pool === (subject ?? pool) || ofNode.includes(pool);
+  const byLease = leased.filter((pool) => pool.nodes.some(({ metadata }) => metadata?.name === subject)).map(({ name }) => name);
+  return (pool) => pool === (subject ?? pool) || [...ofNode, ...byLease].includes(pool);
 }
 
 function withLeaders(

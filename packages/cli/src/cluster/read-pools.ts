@@ -12,17 +12,18 @@ import {
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { readNeededPods } from '@gardener-inplace/state-machine';
-import { type ClusterObjects, hasClaims, type LoadedPools, type NeededPods, poolsIn } from '../pools/find-pool.js';
-import { obeysInPlacePools } from '../pools/plain-pools.js';
+import { type ClusterObjects, hasClaims, type LoadedPools, type NeededPods } from '../pools/find-pool.js';
+import { obeysInPlacePools } from '../pools/in-place-facts.js';
+import { poolsByKind } from '../pools/kinds/kinds.js';
 import { Problem } from '../problem/problem.js';
 import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
 import { type Lister, podSource, withLister } from './lists.js';
-import { ifVisible, isHidden, readConductorLeases, withFacts } from './pool-facts.js';
+import { ifVisible, isHidden, listPoolLeases, readConductorLeases, withFacts } from './pool-facts.js';
 
 const silent: Output = { write: () => undefined };
 
-/** The pools with machines and the InPlacePools, for commands that cannot work from nodes alone. `names` are the pools asked for. */
+/** For commands that cannot work from nodes alone. `names` are the pools asked for. */
 export const readPools = (cluster: Cluster, needed: NeededPods, names: readonly string[], stderr = silent): Promise<LoadedPools> =>
   withLister(cluster, stderr, async (list) => {
     const [{ items: deployments, refusal }, plain] = await listPoolObjects(cluster, list);
@@ -30,11 +31,11 @@ export const readPools = (cluster: Cluster, needed: NeededPods, names: readonly 
     if (cluster.control !== cluster.target) throw withoutMachines(refusal);
     const nodes = (await ifVisible(list<Node>(cluster.target, resources.nodes))) ?? [];
     const labels = new Set(nodes.flatMap(({ metadata }) => metadata?.labels?.[marks.pool] ?? []));
+    const ours = [...plain.items, ...(await leasesBeside(cluster, nodes))].map(nameOf);
     const isPlain =
-      plain.items.length > 0 || nodes.some(obeysInPlacePools) || (plain.refusal === undefined && nodes.length > 0 && labels.size === 0);
-    const isGardeners = (name: string): boolean => labels.has(name) && !plain.items.some((pool) => nameOf(pool) === name);
-    if (!isPlain || names.some(isGardeners)) throw withoutMachines(refusal);
-    if (plain.refusal !== undefined) throw plain.refusal;
+      ours.length > 0 || nodes.some(obeysInPlacePools) || (plain.refusal === undefined && nodes.length > 0 && labels.size === 0);
+    if (!isPlain || names.some((name) => labels.has(name) && !ours.includes(name))) throw withoutMachines(refusal);
+    if (ours.length === 0 && plain.refusal !== undefined) throw plain.refusal;
     // The nodes are not listed a second time.
     const again: Lister = async (...asked) => (asked[1] === resources.nodes && nodes.length > 0 ? (nodes as never) : list(...asked));
     return load(cluster, again, needed, plain);
@@ -63,7 +64,7 @@ export async function listVisiblePools(cluster: Cluster, list: Lister, needed: N
   const loaded = await load(cluster, list, needed, plain);
   const needsPools = typeof needed === 'string' || needed.about !== 'drains';
   const reason = loaded.objects.nodes.some(obeysInPlacePools) ? plain.refusal : refusal;
-  if (needsPools && loaded.nodePools.length + loaded.plainPools.length === 0 && isKubeError(reason, 'Forbidden')) throw reason;
+  if (needsPools && loaded.pools.length === 0 && isKubeError(reason, 'Forbidden')) throw reason;
   return loaded;
 }
 
@@ -101,17 +102,25 @@ async function load(
     list<Node>(target, resources.nodes),
     needed === 'none' ? [] : mayFail(list<PodDisruptionBudget>(target, resources.podDisruptionBudgets)),
   ]);
-  const grouped = (objects: ClusterObjects): LoadedPools => ({ ...poolsIn(objects), ...(deployments && { nodePools: [] }) });
   const inPlace = { inPlacePools: plain.items, areInPlacePoolsHidden: plain.refusal !== undefined };
-  const known = { deployments: deployments ?? [], machineSets, machines, nodes, ...inPlace };
-  const { pools, nodePools } = grouped(known);
-  const conductors = await readConductorLeases(cluster, [...pools, ...nodePools]);
+  const listed = { deployments: deployments ?? [], machineSets, machines, nodes, ...inPlace };
+  const { withMachines, nodesAlone } = poolsByKind(listed, deployments !== undefined);
+  const [conductors, leases] = await Promise.all([
+    readConductorLeases(cluster, [...withMachines, ...nodesAlone]),
+    leasesBeside(cluster, nodes),
+  ]);
+  const known = { ...listed, ...conductors, leases: [...conductors.leases, ...leases] };
   const source = podSource(cluster, list);
   const readPods = async (): Promise<readonly Pod[]> => {
     if (typeof needed === 'string') return needed === 'all' ? source.list({}) : [];
-    return readNeededPods({ ...known, ...conductors, budgets: budgets ?? [] }, { ...needed, now: cluster.now() }, source);
+    return readNeededPods({ ...known, budgets: budgets ?? [] }, { ...needed, now: cluster.now() }, source);
   };
   const pods = await mayFail(readPods());
   const volumes = hasClaims(pods ?? []) ? await source.volumes() : [];
-  return withFacts(cluster, grouped({ ...known, ...conductors, volumes, ...(pods && { pods }), ...(budgets && { budgets }) }), needed);
+  const objects: ClusterObjects = { ...known, volumes, ...(pods && { pods }), ...(budgets && { budgets }) };
+  return withFacts(cluster, objects, poolsByKind(objects, deployments !== undefined), needed);
 }
+
+/** `runNodeRollout` leaves Gardener's nodes alone, so a Shoot's cluster is spared the request. */
+const leasesBeside = async (cluster: Cluster, nodes: readonly Node[]) =>
+  nodes.length > 0 && nodes.every(({ metadata }) => metadata?.labels?.[marks.pool] !== undefined) ? [] : listPoolLeases(cluster);

@@ -20,10 +20,10 @@ const singleFlags: readonly FlagName[] = ['window', 'pools', 'secrets'];
 /** An alias may put these before any command, so there a command that needs no cluster ignores them. */
 export const globalFlags: readonly FlagName[] = ['kubeconfig', 'context', 'namespace', 'request-timeout'];
 
-const optionsOf = (names: readonly FlagName[]) =>
+const optionsOf = (names: readonly FlagName[], command: Command | undefined) =>
   Object.fromEntries(
     names.map((name) => {
-      const { type, short, multiple } = flagRow(name);
+      const { type, short, multiple } = flagRow(name, command);
       return [name, { type, ...(short && { short }), ...(multiple && { multiple }) }];
     }),
   );
@@ -41,15 +41,15 @@ export interface Token {
   readonly index: number;
 }
 
-/** Splits words into flags and arguments, whatever the command. It refuses nothing. */
-export function tokensOf(words: readonly string[]): readonly Token[] {
+/** Splits words into flags and arguments, also before the command is known. It refuses nothing. */
+export function tokensOf(words: readonly string[], command?: Command): readonly Token[] {
   const end = words.includes('--') ? words.indexOf('--') : words.length;
   // kubectl also takes `-o=json`.
   const args = words.map((word, index) => {
     const name = index < end && word[2] === '=' ? flagNames.find((each) => word.startsWith(`-${flagRow(each).short}=`)) : undefined;
     return name === undefined ? word : `--${name}${word.slice(2)}`;
   });
-  return parseArgs({ args, options: optionsOf(flagNames), strict: false, tokens: true }).tokens.flatMap((token): Token | [] => {
+  return parseArgs({ args, options: optionsOf(flagNames, command), strict: false, tokens: true }).tokens.flatMap((token): Token | [] => {
     if (token.kind === 'option-terminator') return [];
     const { value, index } = token;
     return token.kind === 'option'
@@ -74,18 +74,20 @@ export function readArguments(command: Command, words: readonly string[], at: nu
   const known = [...command.flags, 'help' as const];
   const positionals: string[] = [];
   const flags: Record<string, string | boolean | readonly string[]> = {};
-  for (const token of tokensOf(words)) {
+  for (const token of tokensOf(words, command)) {
     const { flag, rawName, value, index } = token;
     const name = known.find((each) => each === flag);
     if (flag === undefined && index !== at) positionals.push(value ?? '');
     if (flag === undefined || (name === undefined && index < at && globalFlags.includes(flag as FlagName))) continue;
     if (name === undefined) throw unknownFlag(where, words, token, known);
     if (name in flags && singleFlags.includes(name)) throw usage(`--${name} can be given only once`);
-    const { type, multiple, short } = flagRow(name);
+    const { type, multiple, short } = flagRow(name, command);
     if (type === 'boolean') {
       const meaning = booleans.get(value ?? 'true');
       if (meaning === undefined) throw usage(`${JSON.stringify(value)} is not a valid value for --${name}`, 'use true or false');
-      flags[name] = meaning;
+      if (flagRow(name).type === 'boolean') flags[name] = meaning;
+      else if (meaning) flags[name] = 'true';
+      else delete flags[name];
       continue;
     }
     const title = `option '${short === undefined ? '' : `-${short}, `}--${name} <value>'`;

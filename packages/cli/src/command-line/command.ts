@@ -1,4 +1,4 @@
-import { type FlagName, flagRow, type FlagValues } from './flags.js';
+import { type FlagName, flagRow, type FlagValues, type Switches } from './flags.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import type { RunOptions } from '../run-options.js';
@@ -14,7 +14,7 @@ export interface Call extends RunOptions {
 type Execute = (call: Call, commands: readonly Command[]) => Promise<number | void>;
 
 /** A row of the table of commands: what `--help` prints and how the command is found. */
-export interface Command {
+export interface Command extends Switches {
   readonly name: string;
   /** Positional arguments as the usage line shows them; none when absent. */
   readonly positionals?: string;

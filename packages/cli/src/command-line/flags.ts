@@ -90,6 +90,7 @@ export const flags = {
   follow: { type: 'boolean', about: 'keep running, and roll the pool whenever it has candidates' },
   'probe-port': { type: 'string', value: 'PORT', about: 'serve probes and /metrics on this port, and record Events (default: none)' },
   wait: { type: 'string', value: 'DURATION', about: 'how long to wait for the first candidate (default: 0s)' },
+  timeout: { type: 'string', value: 'DURATION', about: 'how long --wait waits, or 0 for no limit (default: 0)' },
   until: { type: 'string', value: 'TIME|DURATION', about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)' },
   reason: { type: 'string', value: 'TEXT', about: 'a note that is shown with the node' },
   watch: { type: 'boolean', short: 'w', about: 'keep running and show every change' },
@@ -129,10 +130,16 @@ type ValueOf<Row extends FlagRow> = Row extends { readonly type: 'boolean' }
 /** What was given on the command line. */
 export type FlagValues = { readonly [Name in FlagName]?: ValueOf<(typeof flags)[Name]> | undefined };
 
-export const flagRow = (name: FlagName): FlagRow => flags[name];
+/** A command that takes one of the flags above without a value. It then reads the flag as `'true'`, or as absent. */
+export interface Switches {
+  readonly switches?: readonly FlagName[];
+}
+
+export const flagRow = (name: FlagName, command?: Switches): FlagRow =>
+  command?.switches?.includes(name) ? { type: 'boolean', about: flags[name].about } : flags[name];
 
 /** A flag as it is typed. */
-export function flagText(name: FlagName): string {
-  const { short, value } = flagRow(name);
+export function flagText(name: FlagName, command?: Switches): string {
+  const { short, value } = flagRow(name, command);
   return `${short === undefined ? '    ' : `-${short}, `}--${name}${value === undefined ? '' : ` ${value}`}`;
 }

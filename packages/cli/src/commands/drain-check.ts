@@ -1,15 +1,14 @@
-import { durationMilliseconds, parseVersion } from '@gardener-inplace/api';
+import { parseVersion } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { checkPolicy, decodeNode, type NamedPool, type PoolPolicy, resolvePolicy, viewPool } from '@gardener-inplace/state-machine';
+import { type PoolPolicy, resolvePolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
-import { allPools, knownPools, type LoadedPools, type PlainPool } from '../pools/find-pool.js';
-import { nodesOf } from '../pools/plain-pools.js';
-import { hasPlacedPods, loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
+import { hasPlacedPods, knownPools, type LoadedPools } from '../pools/find-pool.js';
+import { loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 
@@ -101,16 +100,15 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
 
 /** A pool, or else a node. Without a name: all pools, or all nodes if there are no pools. */
 function targetsOf(call: Call, loaded: LoadedPools, policy: PoolPolicy, subject: string | undefined): readonly Target[] {
-  const { pools, nodePools, plainPools, objects } = loaded;
+  const { pools, objects } = loaded;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
   const timeout = isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
-  const byPool: readonly (readonly Target[])[] = [
-    ...pools.map((pool) => machineTargets(pool, policy)),
-    ...nodePools.map(({ name: pool, members }) =>
-      members.map(({ name, phase }) => ({ pool, node: name, needsUpdate: phase !== 'Idle', timeout })),
-    ),
-    ...plainPools.map((pool) => plainTargets(pool, loaded, policy)),
-  ];
+  const byPool = pools.map((pool) =>
+    pool.members().map((member): Target => {
+      const { name, phase, isUpdated = phase === 'Idle' } = member;
+      return { pool: pool.name, node: name, needsUpdate: !isUpdated, timeout: member.drainTimeout(policy) };
+    }),
+  );
   const inPools = new Set(namesOf(byPool.flat()));
   const others = [...new Set(objects.nodes.flatMap((node) => nameOf(node) || []))]
     .filter((node) => !inPools.has(node))
@@ -128,7 +126,7 @@ function targetsOf(call: Call, loaded: LoadedPools, policy: PoolPolicy, subject:
   throw new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',
     detail: `found no nodes to check${subject === undefined ? '' : ' under this name'}`,
-    help: suggesting(subject ?? '', names, byPool.length > 0 ? knownPools(allPools(loaded)) : noNodesHelp(call)),
+    help: suggesting(subject ?? '', names, byPool.length > 0 ? knownPools(pools) : noNodesHelp(call)),
   });
 }
 
@@ -136,23 +134,3 @@ const noNodesHelp = ({ flags }: Call): string =>
   flags.filename === undefined
     ? 'kubectl get nodes lists the nodes; check the context (--context)'
     : `the files must contain the Node; ${howToSave}`;
-
-function machineTargets({ name: pool, snapshot }: NamedPool, policy: PoolPolicy): readonly Target[] {
-  const { drainTimeoutMilliseconds } = resolvePolicy(policy);
-  return viewPool(snapshot).members.flatMap(({ node, machine, isUpdated }) => {
-    const stated = durationMilliseconds(machine.spec.drainTimeout ?? '');
-    const timeout = stated.ok ? stated.value : drainTimeoutMilliseconds;
-    return node?.metadata?.name ? [{ pool, node: node.metadata.name, needsUpdate: !isUpdated, timeout }] : [];
-  });
-}
-
-function plainTargets(plain: PlainPool, { objects }: LoadedPools, given: PoolPolicy): readonly Target[] {
-  const policy = checkPolicy(Object.keys(given).length > 0 ? given : (plain.pool.spec.policy ?? {}));
-  const timeout = policy.ok ? resolvePolicy(policy.value).drainTimeoutMilliseconds : undefined;
-  return nodesOf(plain, objects).map((node) => ({
-    pool: plain.name,
-    node: nameOf(node),
-    needsUpdate: decodeNode(node).phase !== 'Idle',
-    timeout,
-  }));
-}

@@ -4,8 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { sharedSentenceOf } from '../output/advice.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
-import { aboutNode, hostLine, type Report, targetPhrases } from '../output/plain-pool.js';
-import { checkLines, figuresOf, type ReportedPool, reportPools } from '../output/pool-report.js';
+import { checkLines, dataOf, needLines, reportPools, targetPhrases } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
@@ -13,8 +12,9 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { allPools, knownPools } from '../pools/find-pool.js';
+import { knownPools } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
+import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
@@ -29,11 +29,11 @@ export async function execute(call: Call): Promise<void> {
   const answer = answerOf(subject, pools);
   if (answer === undefined) {
     const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
-    const isInNoPool = loaded.plainPools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
+    const isInNoPool = pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
       detail: isInNoPool ? 'no in-place pool has this node' : 'no in-place pool or node has this name',
-      help: suggesting(subject, names, knownPools(allPools(loaded))),
+      help: suggesting(subject, names, knownPools(loaded.pools)),
     });
   }
   tellUnknowns(call, loaded);
@@ -53,16 +53,21 @@ function subjectOf({ positionals }: Call): string {
 function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | undefined {
   const named = pools.find(({ pool }) => pool === subject);
   if (named !== undefined)
-    return { data: named, blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
+    return { data: dataOf(named), blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
   for (const pool of pools) {
     const report = pool.report.nodes.find(({ node, missingNode = node }) => missingNode === subject);
     if (report === undefined) continue;
     const next = possibleTransitions(report.phase);
-    const isUnseen = ({ code }: PoolReport['warnings'][number]): boolean => pool.inPlacePool !== undefined && code === 'NOBODY_LEADS';
-    const warnings = pool.report.warnings.filter((each) => each.nodes?.includes(subject) || isUnseen(each));
-    const plain = pool.inPlacePool && { inPlacePool: aboutNode(pool.inPlacePool, subject) };
+    const warnings = pool.report.warnings.filter(({ nodes, detail }) => nodes?.includes(subject) || detail === pool.doubt?.detail);
     return {
-      data: { namespace: pool.namespace, pool: pool.pool, ...plain, report, next, ...(warnings.length > 0 && { warnings }) },
+      data: {
+        namespace: pool.namespace,
+        pool: pool.pool,
+        ...pool.moreData?.(subject),
+        report,
+        next,
+        ...(warnings.length > 0 && { warnings }),
+      },
       blocks: ({ isWide }) => [[...nodeText(pool, report, isWide ? next : []), ...warnings.map(warningLine)]],
       names: [`node/${subject}`],
     };
@@ -74,10 +79,9 @@ const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): st
 
 /** `limit` bounds every list, so that large pools stay readable. */
 function poolText(reported: ReportedPool, limit: number): readonly string[] {
-  const { pool, orchestration, inPlacePool, report } = reported;
-  const shared = ({ blocker }: NodeReport): string => sharedSentenceOf(blocker, inPlacePool !== undefined);
+  const { pool, orchestration, report, total, advice, remarks = [] } = reported;
+  const shared = ({ blocker }: NodeReport): string => sharedSentenceOf(blocker, advice);
   const { updated, failed, isComplete, warnings, nodes } = report;
-  const { total, away, limit: allowed } = figuresOf(reported);
   const title = orchestration === 'Unknown' ? pool : `${pool} (${orchestration})`;
   const noted = nodes.filter(({ notes }) => notes.length > 0).length;
   const atMost = (lines: readonly string[]): readonly string[] =>
@@ -89,61 +93,41 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
-    ...versionLines((part) => poolVersionText(report, part, inPlacePool !== undefined), inPlacePool),
-    ...(orchestration === 'Unknown'
-      ? [`  limit: ${allowed}; unavailable: ${away}`]
-      : limitLines(report, orchestration === 'Auto' && !inPlacePool, allowed)),
+    ...versionLines((part) => poolVersionText(reported, part), reported),
+    ...[...needLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
-    ...atMost([...warnings.map(warningLine), ...(inPlacePool?.warnings ?? []).map((warning) => `  warning: ${warning}`)]),
+    ...atMost([...warnings.map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
-    ...(orchestration === 'Unknown' ? [] : atMost(nextSteps(report))),
+    ...atMost(nextSteps(report)),
   ];
 }
 
-function versionLines(textOf: Parameters<typeof versionPhrases>[0], plain: ReportedPool['inPlacePool']): readonly string[] {
-  const phrases = [...targetPhrases(plain), ...versionPhrases(textOf)];
+function versionLines(textOf: Parameters<typeof versionPhrases>[0], pool: ReportedPool): readonly string[] {
+  const phrases = [...targetPhrases(pool), ...versionPhrases(textOf)];
   return phrases.length === 0 ? [] : [`  versions: ${phrases.join('; ')}`];
 }
 
-function limitLines({ budget, leader, selection }: Report, hasSurge: boolean, allowed: number | string): readonly string[] {
-  const { maxUnavailable, surge, selected, down } = budget;
-  const limit = hasSurge ? `${allowed} (maxUnavailable ${maxUnavailable}, surge ${surge})` : allowed === '' ? 'none' : allowed;
-  return [
-    ...(leader === undefined || leader === 'nobody' ? [] : [`  led by ${leader}`]),
-    `  limit: ${limit}; unavailable: ${selected + down} (${selected} selected, ${down} down)`,
-    `  selection: ${selection ?? 'in progress'}`,
-  ];
+function nextSteps({ next, leader, poolStatus }: ReportedPool['report']): readonly string[] {
+  if (next === undefined || leader === 'machine-controller-manager') return [];
+  if (next.length > 0) return ['  next steps:', ...next.map((line) => `    ${line}`)];
+  return [`  next steps: ${poolStatus.needsPerson === undefined ? 'none' : 'a person has to act first'}`];
 }
 
-function nextSteps({ next, leader }: Report): readonly string[] {
-  if (leader === 'machine-controller-manager') return [];
-  return next.length === 0 ? ['  next steps: none'] : ['  next steps:', ...next.map((line) => `    ${line}`)];
-}
-
-/** A sentence may give the time in the policy's zone. */
-const mentions = (sentence: string, time: string): boolean =>
-  sentence.match(/\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)/g)?.some((each) => Math.abs(Date.parse(each) - Date.parse(time)) < 1000) ===
-  true;
-
-function nodeText(
-  { pool, orchestration, inPlacePool, report: { versions } }: ReportedPool,
-  report: NodeReport,
-  next: readonly Transition[],
-): readonly string[] {
-  const { machine, phase, isUpdated, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
+function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
+  const { phase, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
   const { until } = report.blocker;
   return [
-    `node/${report.missingNode ?? report.node} of pool ${pool}: ${phase}`,
+    `node/${report.missingNode ?? report.node} of pool ${pool.pool}: ${phase}`,
     `  ${waitsFor}: ${shorten(detail)}`,
-    ...(until === undefined || mentions(detail, until) ? [] : [`  until: ${until} at the latest`]),
+    ...(until === undefined ? [] : [`  until: ${until}`]),
+    ...needLines(pool, [report]).map((line) => `  its pool ${line}`),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...stagingOfNode(report).map((line) => `  ${line}`),
-    ...versionLines((part) => nodeVersionText(report, versions, part, inPlacePool !== undefined), inPlacePool),
-    ...(inPlacePool ? [`  ${hostLine(inPlacePool, report)}`] : []),
-    ...(orchestration === 'Unknown' || inPlacePool ? [] : [`  machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`]),
+    ...versionLines((part) => nodeVersionText(report, pool, part), pool),
+    ...(pool.nodeLine ? [`  ${pool.nodeLine(report)}`] : []),
     ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),
     ...notes.map((note) => `  note: ${note}`),

@@ -3,7 +3,7 @@ import type { Call } from '../command-line/command.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
-import { obeysInPlacePools } from '../pools/plain-pools.js';
+import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { leaderOf, nodesAndPods } from '../pools/pool-objects.js';
 
 interface NodeFindings {

@@ -1,11 +1,10 @@
-import { explainNodePool } from '@gardener-inplace/state-machine';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
-import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
-import { indexMembers, type PoolMember } from '../pools/members.js';
+import { indexMembers } from '../pools/find-pool.js';
 import { tellUnknowns } from '../pools/pool-objects.js';
+import type { PoolMember } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -21,7 +20,7 @@ export async function execute(call: Call): Promise<void> {
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
     const members = names.map(indexMembers(loaded));
-    const late = timedOutNodes(loaded, nowOf(call));
+    const late = timedOutNodes(members, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
     const decide = (member: PoolMember) => retryPatch(timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
     const patches = members.map(decide);
@@ -37,9 +36,9 @@ export async function execute(call: Call): Promise<void> {
   });
 }
 
-const timedOutNodes = ({ nodePools, objects }: LoadedPools, now: string): readonly string[] =>
-  nodePools
-    .flatMap((pool) => explainNodePool(pool, { ...conductorFacts(objects, pool.name), now }).nodes)
+const timedOutNodes = (members: readonly PoolMember[], now: string): readonly string[] =>
+  [...new Set(members.map(({ pool }) => pool))]
+    .flatMap((pool) => pool.report({}, now).report.nodes)
     .filter(({ isTimedOut }) => isTimedOut)
     .map(({ node }) => node);
 

@@ -18,7 +18,7 @@ import { isPoolName } from '../conductor/access.js';
 import { refuseCommands, warnOfDroppedCalls, warnOfUnknownCalls, withoutCalls } from '../conductor/calls.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
 import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
-import { outlastRestart, readLease, refuseInPlacePool, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
+import { outlastRestart, readLease, refuseOtherKinds, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
 import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
 import { detailOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
@@ -127,7 +127,7 @@ const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): Kub
 async function requireRollable(call: Call, cluster: Cluster, pool: string, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
   const names = plan.nodes.map(({ name }) => name);
   await requireManual(cluster, pool, names);
-  if (names.length === 0) await refuseInPlacePool(cluster, pool);
+  if (names.length === 0) await refuseOtherKinds(cluster, pool);
   if (call.flags.follow) return;
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.

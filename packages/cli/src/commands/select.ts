@@ -3,10 +3,10 @@ import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { shorten, writeLine } from '../output/sanitize.js';
+import type { Pool, PoolMember } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 import { reportPools } from '../output/pool-report.js';
-import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
-import { indexMembers, membersOf, type PoolMember } from '../pools/members.js';
+import { indexMembers, type LoadedPools, membersOf, narrowPools } from '../pools/find-pool.js';
 import { tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
@@ -28,8 +28,7 @@ export async function execute(call: Call): Promise<number> {
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
-    // What is unknown about Gardener's pools does not concern the nodes of an InPlacePool.
-    const concerned = members.length > 0 && members.every(({ plain }) => plain) ? { ...loaded, pools: [], nodePools: [] } : loaded;
+    const concerned = members.length === 0 ? loaded : { ...loaded, pools: [...new Set(members.map(({ pool }) => pool))] };
     tellUnknowns(call, concerned);
     tellObstacles(call, concerned, new Set(open));
     if (open.length > 0 && dryRun === 'none') await confirm(call, `drain and update ${open.join(', ')}`);
@@ -45,11 +44,14 @@ export async function execute(call: Call): Promise<number> {
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
 
+/** Whether it is unknown who selects the pool's nodes. */
+const isUnclear = ({ isAuto }: Pool): boolean => isAuto === undefined;
+
 function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
   if (call.positionals.length > 0) throw usage('node names cannot be combined with --all', 'use one or the other');
-  if (loaded.nodePools.length > 0 && call.flags.pool === undefined)
+  if (loaded.pools.some(isUnclear) && call.flags.pool === undefined)
     throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use kubectl inplace roll');
-  const candidates = membersOf(loaded).filter(({ phase, machine, plain }) => phase === 'Candidate' && (machine ?? plain)?.isAuto !== true);
+  const candidates = membersOf(loaded).filter(({ phase, isAuto }) => phase === 'Candidate' && isAuto !== true);
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
   for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
   return candidates.filter((member) => !held.includes(member));
@@ -66,6 +68,6 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
       for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
     }
   }
-  if (loaded.nodePools.length > 0 && names.size > 1)
+  if (loaded.pools.some(isUnclear) && names.size > 1)
     writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; kubectl inplace roll keeps to a limit`);
 }

@@ -1,5 +1,5 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { type NodePool, type SetAside, setAsideWrite, viewPool, type Write } from '@gardener-inplace/state-machine';
+import type { SetAside, Write } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { ifVisible } from '../cluster/pool-facts.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
@@ -7,8 +7,8 @@ import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { readLease } from '../conductor/start.js';
 import { writeLine } from '../output/sanitize.js';
-import { allPools, knownPools, narrowPools } from '../pools/find-pool.js';
-import { overlapOf, snapshotOf } from '../pools/plain-pools.js';
+import { knownPools, onlyPool, overlapOf } from '../pools/find-pool.js';
+import { emptyPool, poolOfNodes } from '../pools/kinds/nodes-alone.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -26,18 +26,24 @@ const usage = (detail: string, help: string): Problem => new Problem('USAGE', { 
 export async function execute(call: Call): Promise<number> {
   const [[name = ''], decision, dryRun] = [nodeNames(call), decisionOf(call), dryRunOf(call)];
   return withCluster(call, async (cluster) => {
+    let isChanged = false;
+    // A manual pool with machines may need two writes: one for its conductor, and one for its controller.
     for (let attempt = 1; ; attempt += 1) {
-      const write = await decide(call, cluster, name, decision);
+      const write = await decide(call, cluster, name, decision, isChanged);
+      if (write === undefined) break;
+      if (attempt > maxAttempts)
+        throw new Problem('Conflict', { where: `node/${name}`, detail: 'its pool keeps changing', help: 'try again' });
       try {
-        if (write !== undefined && dryRun !== 'client') await send(cluster, write, dryRun === 'server');
+        if (dryRun !== 'client') await send(cluster, write, dryRun === 'server');
+        isChanged = true;
       } catch (error) {
-        if (isKubeError(error) && error.code === 409 && attempt < maxAttempts) continue;
-        throw error;
+        if (!isKubeError(error) || error.code !== 409) throw error;
       }
-      const result = decision === undefined ? 'counts again' : `set aside as ${decision.as}`;
-      writeLine(call.stdout, `node/${name} ${write === undefined ? 'unchanged' : result + dryRunSuffix(dryRun)}`);
-      return exitCodeFor(call, write !== undefined);
+      if (isChanged && dryRun !== 'none') break;
     }
+    const result = decision === undefined ? 'counts again' : `set aside as ${decision.as}`;
+    writeLine(call.stdout, `node/${name} ${isChanged ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
+    return exitCodeFor(call, isChanged);
   });
 }
 
@@ -62,24 +68,30 @@ const helps: Readonly<Record<string, string>> = {
 const forRollOnly =
   'warning: no machines are visible, so only kubectl inplace roll will see this; for an automatic pool, pass the namespace of its machines with -n';
 
-async function decide(call: Call, cluster: Cluster, name: string, decision: SetAside | undefined): Promise<Write | undefined> {
+async function decide(
+  call: Call,
+  cluster: Cluster,
+  name: string,
+  decision: SetAside | undefined,
+  isChanged: boolean,
+): Promise<Write | undefined> {
   const loaded = await readVisiblePools(cluster, 'none');
-  const visible = allPools(loaded);
+  const visible = loaded.pools;
   const { pool: wanted } = call.flags;
   // A pool that has lost its last node is known by its Lease alone.
   const isEmpty = wanted !== undefined && isPoolName(wanted) && !visible.some((pool) => pool.name === wanted);
-  const empty: NodePool = { name: wanted ?? '', members: [], isRolling: false, cluster: { nodes: [], pods: [], budgets: [] } };
   const results = await Promise.all(
-    (isEmpty ? [empty] : allPools(narrowPools(loaded, wanted))).map(async (pool) => {
-      if ('pool' in pool) return { pool, result: setAsideWrite(snapshotOf(pool, loaded.objects), name, decision, { now: cluster.now() }) };
-      const lease = await ifVisible(readLease(cluster, pool.name));
-      return { pool, lease, result: setAsideWrite(pool, name, decision, { lease, now: cluster.now() }) };
+    (isEmpty ? [poolOfNodes(emptyPool(wanted), loaded.objects)] : onlyPool(visible, wanted)).map(async (pool) => {
+      const lease = pool.mayBeConducted ? await ifVisible(readLease(cluster, pool.name)) : undefined;
+      return { pool, lease, result: pool.setAside(name, decision, { lease, now: cluster.now() }) };
     }),
   );
   const [found, other] = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   const where = `node/${name}`;
   const overlap = other && overlapOf(loaded, name);
   if (overlap !== undefined) throw usage(overlap, 'name one with --pool');
+  // A node that is gone is unknown once it counts again.
+  if (found === undefined && isChanged) return undefined;
   if (found === undefined) {
     const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');
     const names = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');
@@ -91,10 +103,9 @@ async function decide(call: Call, cluster: Cluster, name: string, decision: SetA
   }
   if (other !== undefined) throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
   const { pool, lease, result } = found;
-  const usesLease = 'snapshot' in pool ? !viewPool(pool.snapshot).isAuto : !('pool' in pool);
   // A Lease that the user may not read must not pass for one that does not exist.
-  if (lease === undefined && usesLease) await readLease(cluster, pool.name);
-  if (lease === undefined && decision !== undefined && 'members' in pool) writeLine(call.stderr, forRollOnly);
+  if (lease === undefined && pool.mayBeConducted) await readLease(cluster, pool.name);
+  if (lease === undefined && decision !== undefined && pool.isAuto === undefined) writeLine(call.stderr, forRollOnly);
   if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
   return result.value;
 }

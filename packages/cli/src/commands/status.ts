@@ -4,7 +4,7 @@ import { readPolicy } from '../files/read-policy.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf } from '../output/live-view.js';
-import { type ReportedPool, reportPools } from '../output/pool-report.js';
+import { dataOf, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { statusBlocks } from '../output/status-tables.js';
@@ -12,6 +12,7 @@ import { textOf } from '../output/text.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
+import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { contextName, historyPage } from '../timeline/pools.js';
@@ -20,25 +21,39 @@ import { contextName, historyPage } from '../timeline/pools.js';
 export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const policy = await readPolicy(call);
+  checkFlags(call);
   if (call.flags.watch) return watch(call, policy);
   // Only JSON and YAML have the notes on each node's pods.
   const about = ['json', 'yaml'].includes(formatOf(call)) ? 'reports' : 'reasons';
-  const loaded = await loadPools(call, { about, subject: call.positionals[0] });
+  const needed = { about, subject: call.positionals[0] } as const;
+  const { loaded, problem } = call.flags.wait
+    ? await (await import('../cluster/await-pools.js')).awaitPools(call, needed, policy)
+    : { loaded: await loadPools(call, needed), problem: undefined };
   const answer = answerOf(call, loaded, policy, await contextName(call));
   tellUnknowns(call, loaded);
   if (formatOf(call) === 'name') for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
   print(call, answer);
+  if (problem !== undefined) throw problem;
+}
+
+function checkFlags({ flags: { watch: isWatch, wait, timeout, filename } }: Call): void {
+  const usage = (flag: string, detail: string, help: string) =>
+    new Problem('USAGE', { where: `kubectl inplace status ${flag}`, detail, help });
+  const flag = isWatch ? '--watch' : wait && '--wait';
+  if (flag && filename !== undefined) throw usage(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
+  if (isWatch && wait) throw usage('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
+  if (timeout !== undefined && !wait) throw usage('--timeout', '--timeout needs --wait', 'add --wait, or use --request-timeout');
 }
 
 function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: string | undefined): Answer {
   const [name] = call.positionals;
   const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
-  const isOnlyOther = name !== undefined && others.length > 0 && ![...all.pools, ...all.plainPools].some((pool) => pool.name === name);
-  const loaded = isOnlyOther ? { ...all, pools: [], plainPools: [] } : narrowPools(all, name);
+  const isOnlyOther = name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
+  const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, name);
   const pools = reportPools(loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
   return {
-    data: { pools, ...(others.length > 0 && { otherPools: others }) },
+    data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
     blocks: ({ isWide }) => withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
     html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(statusBlocks(pools, true)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
@@ -59,13 +74,6 @@ function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]):
 }
 
 async function watch(call: Call, policy: PoolPolicy): Promise<void> {
-  if (call.flags.filename !== undefined) {
-    throw new Problem('USAGE', {
-      where: 'kubectl inplace status --watch',
-      detail: '--watch cannot be used with files',
-      help: 'leave out -f or --watch',
-    });
-  }
   const { watchPools } = await import('../cluster/watch-pools.js');
   // The other formats promise complete output, so they are never cut to the size of the terminal.
   const view = formatOf(call) === 'table' ? createLiveView(call.stdout) : undefined;

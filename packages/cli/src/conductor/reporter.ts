@@ -88,6 +88,10 @@ export class Reporter {
     const lines = skipped.map((node) => `node/${node.name} skipped: ${skipOf(node)}`);
     for (const line of limited(lines, 'explain')) this.log(line);
 
+    // A failure has a line of its own, and so has a stop. The cause may be worded anew in each plan.
+    const need = plan.state === 'stopped' || plan.poolStatus.counts.failed > 0 ? undefined : plan.poolStatus.needsPerson;
+    if (this.isNew('need', need?.code) && need) this.log(`pool ${snapshot.pool} needs a person (${need.code}): ${shorten(need.cause)}`);
+
     const now = nowOf(this.call);
     const progress = { pool: snapshot.pool, plan, now, timeZone: this.policy.timeZone, forecast: this.forecastOf(plan, snapshot, now) };
     if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));

@@ -16,8 +16,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
-import { ifVisible, isHidden } from '../cluster/pool-facts.js';
-import { isAuto } from '../pools/plain-pools.js';
+import { ifVisible, isHidden, listPoolLeases } from '../cluster/pool-facts.js';
 import { Problem } from '../problem/problem.js';
 import { clusterRules, systemRules } from './access.js';
 
@@ -81,7 +80,7 @@ export async function outlastRestart<T>(
 
 /** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
 export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: string, policy: PoolPolicy): Promise<never> {
-  if (error instanceof MissingAccessError) await refuseInPlacePool(cluster, pool);
+  if (error instanceof MissingAccessError) await refuseOtherKinds(cluster, pool);
   if (error instanceof StartError) throw new Problem(error.code, error.facts);
   if (!isKubeError(error) || error.code !== 403) throw error;
   const refused = (help: string): Problem => new Problem(error.reason, { where: 'API server', detail: error.message, help });
@@ -92,21 +91,26 @@ export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: st
 }
 
 /**
- * Says what to do instead, if the name is that of an InPlacePool and of no pool that a conductor could roll.
+ * Says what to do instead, if the name is that of an InPlacePool or a pool under `runNodeRollout`, and of no pool that a conductor could roll.
  *
  * @throws Problem `NOT_MANUAL`
  */
-export async function refuseInPlacePool({ target, options }: Cluster, name: string): Promise<void> {
+export async function refuseOtherKinds(cluster: Cluster, name: string): Promise<void> {
+  const { target, options } = cluster;
   const pool = await target.get<InPlacePool>(resources.inPlacePools, { name }, options).catch(() => undefined);
-  if (pool === undefined) return;
+  const isLeased = pool === undefined && (await listPoolLeases(cluster).catch(() => [])).some(({ metadata }) => metadata?.name === name);
+  if (pool === undefined && !isLeased) return;
   const namesakes = await ifVisible(target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }));
   if (namesakes?.items.length) return;
   throw new Problem('NOT_MANUAL', {
     where: `pool ${name}`,
-    detail: 'an InPlacePool is rolled by its controller, with the policy in its spec',
-    help: isAuto(pool)
-      ? `follow the rollout with kubectl inplace status ${name} --watch`
-      : 'select nodes with kubectl inplace select, or set spec.orchestrationType to Auto',
+    detail: isLeased
+      ? 'a program rolls this pool with runNodeRollout'
+      : 'an InPlacePool is rolled by its controller, with the policy in its spec',
+    help:
+      pool?.spec.orchestrationType !== 'Manual'
+        ? `follow the rollout with kubectl inplace status ${name} --watch`
+        : 'select nodes with kubectl inplace select, or set spec.orchestrationType to Auto',
   });
 }
 

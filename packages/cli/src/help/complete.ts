@@ -1,4 +1,4 @@
-import { globalFlags, maxPositionals, type Token, tokensOf } from '../command-line/arguments.js';
+import { commandToken, globalFlags, maxPositionals, type Token, tokensOf } from '../command-line/arguments.js';
 import { type Call, type Command, flagAbout, flagValues } from '../command-line/command.js';
 import { type FlagName, flagNames, flagRow, type FlagValues } from '../command-line/flags.js';
 import type { RunOptions } from '../run-options.js';
@@ -16,11 +16,14 @@ const isPlainChoice = (choice: string): boolean => /^[\w./@+,=-][\w./@+,=:-]*(\t
 export async function completions(words: readonly string[], commands: readonly Command[], options: RunOptions): Promise<string> {
   const last = words.at(-1) ?? '';
   const isInline = /^-[^=]+=/.test(last);
-  const tokens = tokensOf(isInline ? words : words.slice(0, -1));
+  const before = isInline ? words : words.slice(0, -1);
+  const command = commands.find((each) => each.name === commandToken(before)?.value);
+  const tokens = tokensOf(before, command);
   const [name, ...positionals] = tokens.filter(({ flag }) => flag === undefined).map(({ value = '' }) => value);
-  const command = commands.find((each) => each.name === name);
   const open = tokens.at(-1);
-  const flag = flagNames.find((each) => each === open?.flag && (isInline || (flagRow(each).type === 'string' && open.value === undefined)));
+  const flag = flagNames.find(
+    (each) => each === open?.flag && (isInline || (flagRow(each, command).type === 'string' && open.value === undefined)),
+  );
   const typed = isInline ? last.slice(last.indexOf('=') + 1) : last;
   const flags = flagsIn(flag === undefined ? tokens : tokens.slice(0, -1), options);
   const call: Call = { ...options, command: name ?? '', positionals, flags };
@@ -57,7 +60,7 @@ const flagChoices = (command: Command | undefined): Choices =>
   );
 
 async function valueChoices(call: Call, command: Command | undefined, flag: FlagName, typed: string): Promise<Choices> {
-  const { type, value } = flagRow(flag);
+  const { type, value } = flagRow(flag, command);
   if (type === 'boolean') return ['true', 'false'];
   if (value === 'FILE') return 'files';
   if (flag === 'time-zone') return ['UTC', ...Intl.supportedValuesOf('timeZone').filter((zone) => zone !== 'UTC')];

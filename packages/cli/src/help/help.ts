@@ -23,14 +23,14 @@ export const usageLine = ({ name, positionals }: Command): string =>
 export function commandHelp(command: Command): string {
   const { summary, about, example, exitCodes } = command;
   const names = [...command.flags, 'help' as const];
-  const width = Math.max(...names.map((name) => flagText(name).length));
+  const width = Math.max(...names.map((name) => flagText(name, command).length));
   return [
     sentence(summary),
     ...(about === undefined ? [] : ['', ...wrap(about, 100)]),
     '',
     `usage: ${usageLine(command)}`,
     '',
-    ...names.map((name) => `  ${flagText(name).padEnd(width)}  ${flagAbout(command, name)}`),
+    ...names.map((name) => `  ${flagText(name, command).padEnd(width)}  ${flagAbout(command, name)}`),
     '',
     'example:',
     ...example.split('\n').map((line) => `  ${line}`),

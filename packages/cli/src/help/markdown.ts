@@ -32,6 +32,6 @@ const section = (command: Command): readonly string[] => [
   '',
   `Usage: \`${usageLine(command)}\``,
   ...(command.flags.length === 0 ? [] : ['']),
-  ...command.flags.map((name) => item(`\`${flagText(name).trim()}\`: ${flagAbout(command, name)}`)),
+  ...command.flags.map((name) => item(`\`${flagText(name, command).trim()}\`: ${flagAbout(command, name)}`)),
   ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => ['', ...wrap(`Exit code ${code}: ${meaning}.`, width)]),
 ];

@@ -3,11 +3,11 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeClient, type KubeObject, listAll, type Resource } from '@gardener-inplace/kube-runtime';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { kubeconfigContexts } from '../cluster/context-namespace.js';
-import { ifVisible } from '../cluster/pool-facts.js';
+import { ifVisible, listPoolLeases } from '../cluster/pool-facts.js';
 import type { Call } from '../command-line/command.js';
 import { readFiles } from '../files/read-objects.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
-import { allPools, poolsIn } from '../pools/find-pool.js';
+import { poolsIn } from '../pools/kinds/kinds.js';
 
 /**
  * The names that completion offers, from the files or the cluster that the flags name. It lists no pods.
@@ -24,13 +24,9 @@ export async function namesOf(call: Call, kinds: readonly string[]): Promise<rea
     return kinds.includes('POOL') ? shoots.flatMap(({ spec }) => spec.provider?.workers ?? []).map(({ name }) => name) : shoots.map(nameOf);
   }
   const { filename } = call.flags;
-  const {
-    deployments,
-    nodes,
-    inPlacePools = [],
-  } = await (filename ? readPoolObjects(call, filename) : withCluster(call, (each) => readCluster(each, kinds)));
-  const pools = allPools(poolsIn({ deployments, machineSets: [], machines: [], nodes, inPlacePools }));
-  return [...(kinds.includes('POOL') ? pools.map(({ name }) => name) : []), ...(kinds.includes('NODE') ? nodes.map(nameOf) : [])];
+  const objects = await (filename ? readPoolObjects(call, filename) : withCluster(call, (each) => readCluster(each, kinds)));
+  const { pools } = poolsIn({ ...objects, machineSets: [], machines: [] });
+  return [...(kinds.includes('POOL') ? pools.map(({ name }) => name) : []), ...(kinds.includes('NODE') ? objects.nodes.map(nameOf) : [])];
 }
 
 async function readShoots(call: Call): Promise<readonly Shoot[]> {
@@ -41,18 +37,20 @@ async function readShoots(call: Call): Promise<readonly Shoot[]> {
 
 async function readCluster(cluster: Cluster, kinds: readonly string[]) {
   const { control, target, namespace, options } = cluster;
-  const [deployments = [], inPlacePools = []] = kinds.includes('POOL')
+  const [deployments = [], inPlacePools = [], leases = []] = kinds.includes('POOL')
     ? await Promise.all([
         ifVisible(list<MachineDeployment>(cluster, control, resources.machineDeployments, namespace)),
         ifVisible(list<InPlacePool>(cluster, target, resources.inPlacePools)),
+        listPoolLeases(cluster),
       ])
     : [];
-  if (deployments.length > 0 && !kinds.includes('NODE')) return { deployments, inPlacePools, nodes: [] };
+  if (deployments.length > 0 && !kinds.includes('NODE')) return { deployments, inPlacePools, leases, nodes: [] };
   const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '', labels: metadata?.labels ?? {} } });
   const selector = kinds.includes('NODE') ? {} : { labelSelector: marks.pool };
   return {
     deployments,
     inPlacePools,
+    leases,
     nodes: (await ifVisible(listAll(target, resources.nodes, { ...options, ...selector, transform })))?.items ?? [],
   };
 }

@@ -1,94 +1,57 @@
-import {
-  explain,
-  explainNodePool,
-  holdsSlot,
-  type NamedPool,
-  type NodePool,
-  type NodePoolReport,
-  nodePools,
-  type PoolPolicy,
-  type PoolReport,
-  viewPool,
-} from '@gardener-inplace/state-machine';
-import { conductorFacts, type LoadedPools } from '../pools/find-pool.js';
-import { advisedReport } from './advice.js';
-import { type PlainFacts, type Report, reportPlainPool } from './plain-pool.js';
-import { unknown, withConfiguredTarget } from './versions.js';
+import type { NodeReport, NodesPlan, PoolPolicy, PoolReport } from '@gardener-inplace/state-machine';
+import type { LoadedPools } from '../pools/find-pool.js';
+import type { Doubt, ReportedPool } from '../pools/pool.js';
+import { advisedReport, sentenceOf } from './advice.js';
+import { shorten } from './sanitize.js';
 
-/** A pool with its report, as JSON shows it. Nodes alone show neither a namespace nor who selects them. */
-export type ReportedPool = { readonly namespace: string; readonly pool: string; readonly inPlacePool?: PlainFacts } & (
-  | { readonly orchestration: 'Auto' | 'Manual'; readonly report: Report; readonly conductorLimit?: number }
-  | { readonly orchestration: 'Unknown'; readonly report: NodePoolReport }
-);
+export const reportPools = ({ pools }: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] =>
+  pools.map((pool) => {
+    const { namespace, name, isAuto } = pool;
+    const figures = pool.report(policy, now);
+    // A wait that usually ends by itself may not in a pool that needs a person.
+    const wait = (): string => 'but the pool needs a person';
+    const advice = figures.report.poolStatus.needsPerson === undefined ? pool.advice : { ...pool.advice, wait };
+    const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
+    return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport(figures.report, advice) };
+  });
 
-/** An empty policy means that the user gave none. */
-export function reportPools(loaded: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] {
-  const { objects } = loaded;
-  const given = Object.keys(policy).length > 0 ? policy : undefined;
-  const fromNodes = (pool: NodePool): NodePoolReport =>
-    explainNodePool(pool, { ...conductorFacts(objects, pool.name), policy: given, now });
-  const finished = <Kind extends PoolReport | NodePoolReport>(pool: string, report: Kind): Kind =>
-    advisedReport(withConfiguredTarget(report, objects.configuredVersions?.get(pool)));
-  const fromMachines = ({ namespace, name, snapshot }: NamedPool): ReportedPool => {
-    const { isAuto } = viewPool(snapshot);
-    const report = explain(snapshot, policy, now);
-    const isConducted = !isAuto && (given ?? conductorFacts(objects, name).lease) !== undefined;
-    const nodePool = isConducted ? nodePools(objects).find((pool) => pool.name === name) : undefined;
-    const conducted = nodePool && fromNodes(nodePool);
-    return {
-      namespace,
-      pool: name,
-      orchestration: isAuto ? 'Auto' : 'Manual',
-      report: finished(name, conducted ? withConductor(report, conducted) : report),
-      ...(conducted?.limit !== undefined && { conductorLimit: conducted.limit }),
-    };
+/** Why the pool needs a person, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure. */
+export function needLines({ report: { poolStatus }, advice }: ReportedPool, shown: readonly NodeReport[] = []): readonly string[] {
+  const { needsPerson: need } = poolStatus;
+  if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
+  return [`needs a person (${need.code}): ${shorten(sentenceOf(need, { ...advice, wait: () => 'find out why this does not end' }))}`];
+}
+
+/** A plan for nodes without Machines, in the form of the report of a pool with Machines. */
+export function reportOfPlan({ poolStatus, warnings, nodes, decisions }: Omit<NodesPlan, 'record'>, doubt: Doubt | undefined) {
+  const { state, counts, blocker } = poolStatus;
+  return {
+    ...{ updated: counts.updated, failed: counts.failed, isComplete: state === 'done', poolStatus },
+    selection: state === 'done' ? 'NOTHING_TO_SELECT' : blocker?.code,
+    warnings: [...(doubt ? [{ code: 'NOBODY_LEADS' as const, detail: doubt.detail, help: doubt.help }] : []), ...warnings],
+    ...{ nodes, next: decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`), unreadable: [] },
   };
+}
+
+/** A pool as JSON shows it. */
+export const dataOf = (reported: ReportedPool): object => {
+  const { namespace, pool, orchestration, report } = reported;
+  return { namespace, pool, orchestration, report, ...reported.moreData?.() };
+};
+
+/** The lines of `explain` about the limit, for a pool whose report has a budget. */
+export function limitLines({ budget, leader, selection }: ReportedPool['report'] & Pick<PoolReport, 'budget'>, limit: number | string) {
+  const { selected, down } = budget;
   return [
-    ...loaded.pools.map(fromMachines),
-    ...loaded.nodePools.map((pool): ReportedPool => ({
-      namespace: '',
-      pool: pool.name,
-      orchestration: 'Unknown',
-      report: finished(pool.name, fromNodes(pool)),
-    })),
-    ...loaded.plainPools.map((pool) => reportPlainPool(pool, objects, policy, now)),
+    ...(leader === undefined || leader === 'nobody' ? [] : [`led by ${leader}`]),
+    `limit: ${limit === '' ? 'none' : limit}; unavailable: ${selected + down} (${selected} selected, ${down} down)`,
+    `selection: ${selection ?? 'in progress'}`,
   ];
 }
 
-/** The controller only knows that a node of a manual pool has not been selected. The conductor knows why, and whether it is back. */
-function withConductor(report: PoolReport, conducted: NodePoolReport): PoolReport {
-  const byName = new Map(conducted.nodes.map((node) => [node.node, node]));
-  const nodes = report.nodes.map((node) => {
-    const { waitsFor = 'SELECTION', blocker = node.blocker } = byName.get(node.missingNode ?? node.node) ?? {};
-    const isKnownBetter = node.waitsFor === 'MANUAL' ? waitsFor !== 'SELECTION' : recordedReasons.includes(waitsFor);
-    return isKnownBetter ? { ...node, waitsFor, blocker } : node;
-  });
-  const shown = new Set(nodes.map((node) => node.missingNode ?? node.node));
-  const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));
-  const worse = nodes.filter(({ isUpdated, phase, waitsFor }) => isUpdated && phase === 'Idle' && waitsFor === 'NODE_WORSE');
-  return {
-    ...report,
-    updated: report.updated - worse.length,
-    failed: Math.max(report.failed, conducted.failed),
-    isComplete: report.isComplete && !conducted.isRolling,
-    ...(conducted.checks && { checks: conducted.checks }),
-    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => recordedWarnings.includes(code))],
-    nodes: [...nodes, ...lost],
-  };
-}
-
-/** What only the conductor's Lease shows. */
-const recordedWarnings = ['SET_ASIDE', 'KEY_IGNORED', 'FITS_NO_WINDOW'];
-const recordedReasons = [
-  'NODE_WORSE',
-  'NODE_LOST',
-  'SET_ASIDE',
-  'SOAKING',
-  'CANARY_UNHEALTHY',
-  'PODS_NOT_READY',
-  'CHECK_PENDING',
-  'HOOK_DUE',
-];
+/** `target v1.34.3`, if the pool names one. */
+export const targetPhrases = (pool: ReportedPool | undefined): readonly string[] =>
+  pool?.target ? [`target ${shorten(pool.target)}`] : [];
 
 /** The stored result of each check. */
 export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonly string[] =>
@@ -97,26 +60,13 @@ export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonl
     return `  check ${name} ${when} ${node}: ${result}`;
   });
 
-/** The figures that both kinds of report have, under one set of names. */
-export function figuresOf(pool: ReportedPool): { total: number; away: number; limit: number | string; state: string } {
-  const state = stateOf(pool);
-  if (pool.orchestration === 'Unknown') {
-    const { nodes, away, limit = unknown } = pool.report;
-    return { total: nodes.length, away, limit, state };
-  }
-  const { replicas, selected, down, maxUnavailable, surge } = pool.report.budget;
-  // Gardener allows no limit in a manual pool.
-  const limit = pool.orchestration === 'Manual' ? (pool.conductorLimit ?? '') : maxUnavailable + surge;
-  // An InPlacePool also counts the nodes that it has lost, or shares with another pool.
-  return { total: pool.inPlacePool ? pool.report.nodes.length : replicas, away: selected + down, limit, state };
-}
-
 /** The report in one word. */
-function stateOf({ orchestration, report }: ReportedPool): string {
+export function stateOf({ report }: ReportedPool): string {
+  const { state, counts, needsPerson, blocker } = report.poolStatus;
   if (report.isComplete) return 'Complete';
-  if (report.failed > 0) return 'Failed';
-  if (orchestration !== 'Unknown' && report.selection === 'PAUSED') return 'Paused';
-  if (report.nodes.some(({ phase, waitsFor }) => (phase === 'Selected' || holdsSlot(phase)) && waitsFor !== 'SET_ASIDE')) return 'Updating';
-  if (report.nodes.some(({ waitsFor }) => waitsFor === 'SOAKING')) return 'Soaking';
-  return orchestration === 'Unknown' && !report.isRolling ? 'Idle' : 'Waiting';
+  if (needsPerson !== undefined) return counts.failed > 0 ? 'Failed' : 'Blocked';
+  if (blocker?.code === 'PAUSED') return 'Paused';
+  if (state === 'rolling') return 'Updating';
+  if (blocker?.code === 'SOAKING') return 'Soaking';
+  return report.isRolling === false ? 'Idle' : 'Waiting';
 }

@@ -1,11 +1,11 @@
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type NodeReport } from '@gardener-inplace/state-machine';
 import { wrap } from '../help/help.js';
+import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { targetPhrases } from './plain-pool.js';
-import { figuresOf, type ReportedPool } from './pool-report.js';
+import { needLines, stateOf, targetPhrases } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { stagingOfPool } from './staging.js';
 import { spansNamespaces } from './status-tables.js';
@@ -18,15 +18,12 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   const titleOf = ({ namespace, pool }: ReportedPool): string => (isMixed && namespace ? `${namespace}/${pool}` : pool);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
   const bars = pools.flatMap((pool) => {
-    const { total, away, state } = figuresOf(pool);
+    const { total, away } = pool;
     const { updated, failed } = pool.report;
     const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
-    const versions = [
-      ...targetPhrases(pool.inPlacePool),
-      ...versionPhrases((part) => poolVersionText(pool.report, part, 'inPlacePool' in pool)),
-    ].join('; ');
+    const versions = [...targetPhrases(pool), ...versionPhrases((part) => poolVersionText(pool, part))].join('; ');
     const below = versions === '' ? [] : wrap(versions, width - 2, /(?<=;) /).map((line) => `  ${line}`);
-    return [`${titleOf(pool).padEnd(titleWidth)}  ${state.padEnd(8)} ${progress}`, ...below];
+    return [`${titleOf(pool).padEnd(titleWidth)}  ${stateOf(pool).padEnd(8)} ${progress}`, ...below];
   });
   const warnings = grouped(
     pools.flatMap(({ report }) => report.warnings),
@@ -37,6 +34,7 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   const groups = [...grouped(open, ({ waitsFor }) => waitsFor)].sort((a, b) => urgency(b[0]) - urgency(a[0]) || a.length - b.length);
   return [
     bars,
+    pools.flatMap((pool) => needLines(pool, pool.report.nodes).flatMap((line) => wrap(`pool ${pool.pool} ${line}`, width))),
     warnings.flatMap(([{ detail, help }]) => wrap(`warning: ${detail}; ${help}`, width)),
     [...stagingOfPool(nodes), ...agentWarnings(nodes, 2)].flatMap((line) => wrap(line, width)),
     groups.flatMap((group) => groupLines(group, width)),

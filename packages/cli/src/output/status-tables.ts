@@ -1,8 +1,8 @@
 import type { NodeReport } from '@gardener-inplace/state-machine';
+import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
-import { hostState } from './plain-pool.js';
-import { figuresOf, type ReportedPool } from './pool-report.js';
+import { needLines, stateOf } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
@@ -14,9 +14,9 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
   const isMixed = spansNamespaces(pools);
   const space = ({ namespace }: ReportedPool): readonly string[] => (isMixed ? [namespace] : []);
   const titles = isMixed ? ['NAMESPACE'] : [];
-  const hasPlain = pools.some(({ inPlacePool }) => inPlacePool);
-  const target = ({ inPlacePool }: ReportedPool): readonly string[] => (hasPlain ? [shorten(inPlacePool?.target ?? '')] : []);
-  const columns = !isWide ? [] : wideColumns.filter(({ isFor }) => isFor === undefined || pools.some(isFor));
+  const hasTarget = pools.some(({ target }) => target !== undefined);
+  const target = (pool: ReportedPool): readonly string[] => (hasTarget ? [shorten(pool.target ?? '')] : []);
+  const columns = isWide ? wideColumns.filter((title) => pools.some((pool) => cellOf(pool, title))) : [];
   const poolTable = table(
     [
       ...titles,
@@ -30,12 +30,12 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
       'STATE',
       'KUBELET',
       'OS',
-      ...(hasPlain ? ['TARGET'] : []),
+      ...(hasTarget ? ['TARGET'] : []),
     ],
     pools.map((pool) => [...space(pool), ...poolCells(pool), ...target(pool)]),
   );
   const nodeTable = table(
-    [...titles, 'NAME', 'POOL', ...columns.map(({ title }) => title), 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
+    [...titles, 'NAME', 'POOL', ...columns, 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
     pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, columns)])),
   );
   const header = pools.flatMap((pool) => [
@@ -50,55 +50,40 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
 export const spansNamespaces = (pools: readonly ReportedPool[]): boolean =>
   new Set(pools.flatMap(({ namespace }) => namespace || [])).size > 1;
 
-function headerLines({ pool, orchestration, report }: ReportedPool): readonly string[] {
-  const leader = orchestration === 'Unknown' ? undefined : report.leader;
+function headerLines(reported: ReportedPool): readonly string[] {
+  const { pool, report } = reported;
+  const { leader } = report;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
+    ...needLines(reported, report.nodes).map((line) => `pool ${pool} ${line}`),
     ...softTaintLines(report.nodes).map((line) => `pool ${pool}: ${line}`),
     ...report.warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
   ];
 }
 
 function poolCells(reported: ReportedPool): readonly (string | number)[] {
-  const { pool, orchestration, report } = reported;
-  const { total, away, limit, state } = figuresOf(reported);
-  const versions = (['kubelet', 'os'] as const).map((part) => poolVersionText(report, part, 'inPlacePool' in reported) ?? unknown);
-  return [
-    pool,
-    orchestration === 'Unknown' ? unknown : orchestration,
-    total,
-    report.updated,
-    report.failed,
-    away,
-    limit,
-    state,
-    ...versions,
-  ];
+  const { pool, orchestration, report, total, away, limit } = reported;
+  const versions = (['kubelet', 'os'] as const).map((part) => poolVersionText(reported, part) ?? unknown);
+  const strategy = orchestration === 'Unknown' ? unknown : orchestration;
+  return [pool, strategy, total, report.updated, report.failed, away, limit, stateOf(reported), ...versions];
 }
 
-interface Column {
-  readonly title: string;
-  readonly cell: (node: NodeReport, pool: ReportedPool) => string;
-  /** The column is left out unless one of the pools needs it. Default: all do. */
-  readonly isFor?: (pool: ReportedPool) => boolean;
-}
+/** A column is left out if no pool has a cell for it. */
+const wideColumns = ['ZONE', 'MACHINE', 'KUBELET', 'OS', 'AGENT'] as const;
+type Column = (typeof wideColumns)[number];
 
-const wideColumns: readonly Column[] = [
-  { title: 'ZONE', cell: ({ zone }) => zone },
-  { title: 'MACHINE', cell: ({ machine }) => machine, isFor: ({ inPlacePool }) => inPlacePool === undefined },
-  { title: 'KUBELET', cell: ({ versions }) => versions?.kubelet ?? unknown },
-  { title: 'OS', cell: ({ versions }) => versions?.os ?? unknown },
-  {
-    title: 'AGENT',
-    cell: (node, { inPlacePool }) => (inPlacePool ? hostState(inPlacePool, node) : ''),
-    isFor: ({ inPlacePool }) => inPlacePool !== undefined,
-  },
-];
+const commonCells: Partial<Record<Column, (node: NodeReport) => string>> = {
+  ZONE: ({ zone }) => zone,
+  KUBELET: ({ versions }) => versions?.kubelet ?? unknown,
+  OS: ({ versions }) => versions?.os ?? unknown,
+};
+
+const cellOf = ({ cells }: ReportedPool, title: Column) => ({ ...commonCells, ...cells })[title];
 
 const nodeCells = (pool: ReportedPool, report: NodeReport, columns: readonly Column[]): readonly string[] => [
   report.missingNode ?? report.node,
   pool.pool,
-  ...columns.map(({ cell }) => cell(report, pool)),
+  ...columns.map((title) => cellOf(pool, title)?.(report) ?? ''),
   report.phase,
   String(report.isUpdated),
   report.waitsFor,

@@ -1,5 +1,6 @@
 import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
 import type { ConfiguredVersions } from '../pools/find-pool.js';
+import type { ReportedPool } from '../pools/pool.js';
 
 type Versions = NonNullable<PoolReport['versions']>;
 type Part = keyof Versions;
@@ -40,13 +41,9 @@ function withoutName(version: string, earlier: string): string {
   return version.startsWith(name) && /^\d/.test(version.slice(name.length)) ? version.slice(name.length) : version;
 }
 
-/** What to show for a pool. Without a pending update, and in an InPlacePool without a known target, it is what the nodes run. */
-export function poolVersionText(
-  { versions, nodes }: Pick<PoolReport, 'versions' | 'nodes'>,
-  part: Part,
-  isPlain = false,
-): string | undefined {
-  const isPending = !isPlain && nodes.some(({ phase }) => phase !== 'Idle');
+/** What to show for a pool. Without a pending update, or if that need not change the version, it is what the nodes run. */
+export function poolVersionText({ target, report: { versions, nodes } }: ReportedPool, part: Part): string | undefined {
+  const isPending = target === undefined && nodes.some(({ phase }) => phase !== 'Idle');
   const running = [...new Set(nodes.flatMap((node) => node.versions?.[part] ?? []))].sort();
   return changeText(versions?.[part]) ?? (isPending || running.length === 0 ? undefined : listText(running));
 }
@@ -67,12 +64,10 @@ export const versionPhrases = (textOf: (part: Part) => string | undefined): read
 /** What a node runs, and what it is to run if it needs an update. */
 export function nodeVersionText(
   { versions, isUpdated, phase }: NodeReport,
-  pool: Versions | undefined,
+  { target, report }: ReportedPool,
   part: Part,
-  isPlain = false,
 ): string | undefined {
-  const runs = versions?.[part];
-  if (isPlain && pool?.[part].to === undefined) return runs;
-  if (runs === undefined || isUpdated || phase === 'Idle' || phase === 'Succeeded') return runs;
-  return changeText({ from: [runs], to: pool?.[part].to });
+  const [runs, to] = [versions?.[part], report.versions?.[part].to];
+  if (runs === undefined || (target !== undefined && to === undefined)) return runs;
+  return isUpdated || phase === 'Idle' || phase === 'Succeeded' ? runs : changeText({ from: [runs], to });
 }

@@ -1,18 +1,18 @@
 import type { InPlacePool, Pod } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import {
+  assignmentOf,
   conductorLease,
   type ConductorSnapshot,
   type Leader,
-  type NamedPool,
-  type NodePool,
-  nodePools,
   type PodQuestion,
   type PoolObjects,
-  poolSnapshots,
+  type PoolPolicy,
 } from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
+import type { Pool, PoolMember } from './pool.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
 
@@ -26,6 +26,7 @@ export interface ClusterObjects extends PoolObjects {
   readonly areInPlacePoolsHidden?: boolean;
   /** Read only if an InPlacePool names a Kubernetes version. */
   readonly serverVersion?: string | undefined;
+  /** Those of conductors and of pools under `runNodeRollout`. */
   readonly leases?: readonly NonNullable<ConductorSnapshot['lease']>[];
   /** The user may not read some of the conductors' Leases. */
   readonly areLeasesHidden?: boolean;
@@ -33,6 +34,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly gaps?: readonly string[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
+  /** Which controller runs in each namespace, as far as its Leases show. */
+  readonly leaders?: ReadonlyMap<string, Leader | undefined>;
   /** By pool. */
   readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** The desired replicas of workloads that a rollout waits for, by UID. */
@@ -54,44 +57,38 @@ export function conductorFacts(
   return { lease: leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name), shootInfo, replicas };
 }
 
-/** An InPlacePool under its name. */
-export interface PlainPool {
-  readonly name: string;
-  readonly pool: InPlacePool;
-}
-
-/** The pools that a user can see. At most one of the first two lists has entries. */
+/** The pools that a user can see, in the order of reports and forecasts. */
 export interface LoadedPools {
-  /** In-place pools, with their machines. */
-  readonly pools: readonly NamedPool[];
-  /** Pools read from their nodes alone, when no MachineDeployment is visible. */
-  readonly nodePools: readonly NodePool[];
-  /** Sorted by name. */
-  readonly plainPools: readonly PlainPool[];
+  readonly pools: readonly Pool[];
   readonly objects: ClusterObjects;
-  /** Which controller runs in each namespace, as far as its Leases show. */
-  readonly leaders?: ReadonlyMap<string, Leader | undefined>;
+  /** Why objects that may describe a pool were left out. */
+  readonly unreadable: readonly string[];
 }
 
-export function poolsIn(objects: ClusterObjects): LoadedPools {
-  const plainPools = (objects.inPlacePools ?? []).map((pool) => ({ name: nameOf(pool), pool })).sort((a, b) => (a.name < b.name ? -1 : 1));
-  return objects.deployments.length === 0
-    ? { pools: [], nodePools: nodePools(objects), plainPools, objects }
-    : { pools: poolSnapshots(objects), nodePools: [], plainPools, objects };
+/** An empty policy means that the user gave none. */
+export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined => (Object.keys(policy).length > 0 ? policy : undefined);
+
+/** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */
+export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
+  const names = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
+  return pods.some(({ spec }) => names.has(spec?.nodeName ?? ''));
 }
 
-/** The pools of every kind, in the order of reports and forecasts. */
-export const allPools = ({ pools, nodePools, plainPools }: LoadedPools) => [...pools, ...nodePools, ...plainPools];
+/** A note if pods or budgets are missing. */
+export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonly string[] {
+  const hidden = objects.pods === undefined ? 'pods' : objects.budgets === undefined ? 'disruption budgets' : undefined;
+  if (hidden !== undefined) return [`you may not list ${hidden}, so they were not checked`];
+  return flags.filename === undefined || hasPlacedPods(objects) ? [] : ['the files contain no pods on these nodes, so none were checked'];
+}
 
 /** Keeps only the named pool, if a name is given. */
-export function narrowPools(loaded: LoadedPools, name: string | undefined): LoadedPools {
-  const kept = new Set(onlyPool(allPools(loaded), name));
-  const among = <Pool extends NamedPool | NodePool | PlainPool>(pools: readonly Pool[]) => pools.filter((pool) => kept.has(pool));
-  return { ...loaded, pools: among(loaded.pools), nodePools: among(loaded.nodePools), plainPools: among(loaded.plainPools) };
-}
+export const narrowPools = (loaded: LoadedPools, name: string | undefined): LoadedPools => ({
+  ...loaded,
+  pools: onlyPool(loaded.pools, name),
+});
 
 /** The same for one list of pools. */
-export function onlyPool<Pool extends { readonly name: string }>(pools: readonly Pool[], name: string | undefined): readonly Pool[] {
+export function onlyPool<Named extends { readonly name: string }>(pools: readonly Named[], name: string | undefined): readonly Named[] {
   if (name === undefined) return pools;
   const found = pools.filter((pool) => pool.name === name);
   if (found.length > 0) return found;
@@ -112,4 +109,31 @@ export function knownPools(pools: readonly { readonly name: string }[]): string 
   return names.length === 0
     ? 'no in-place pools were found; check the namespace (-n) and the context (--context)'
     : `available pools: ${listed(names, 20)}`;
+}
+
+/** Every node of the pools. */
+export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] => pools.flatMap((pool) => pool.members());
+
+/** Looks nodes up by name, and throws a `Problem` for one that is in none of the pools. */
+export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember {
+  const byName = new Map(membersOf(loaded).map((member) => [member.name, member]));
+  return (name) => {
+    const member = byName.get(name);
+    if (member !== undefined) return member;
+    const overlap = overlapOf(loaded, name);
+    if (overlap !== undefined)
+      throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: overlap, help: "change the node's labels, or a nodeSelector" });
+    throw new Problem('NODE_UNKNOWN', {
+      where: `node/${name}`,
+      detail: 'the node is not in an in-place pool',
+      help: suggesting(name, [...byName.keys()], knownPools(loaded.pools)),
+    });
+  };
+}
+
+/** Names the pools if several select the node. */
+export function overlapOf({ objects: { nodes, inPlacePools = [] } }: LoadedPools, name: string): string | undefined {
+  const node = nodes.find((each) => nameOf(each) === name);
+  const selectedBy = node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
+  return selectedBy.length > 1 ? `the pools ${listed(selectedBy)} select the node, so none of them updates it` : undefined;
 }

@@ -12,9 +12,9 @@ export interface OtherPool {
 }
 
 /** Leaves out the namespaces in which machine-controller-manager is known to run. */
-export function otherPools({ objects, leaders }: LoadedPools): readonly OtherPool[] {
+export function otherPools({ objects: { deployments, leaders } }: LoadedPools): readonly OtherPool[] {
   const found = new Map<string, OtherPool>();
-  for (const deployment of objects.deployments) {
+  for (const deployment of deployments) {
     const { namespace = '', deletionTimestamp } = deployment.metadata ?? {};
     const [pool, strategy, leader] = [poolNameOf(deployment), deployment.spec?.strategy?.type ?? 'RollingUpdate', leaders?.get(namespace)];
     if (strategy !== 'InPlaceUpdate' && !deletionTimestamp && leader !== 'machine-controller-manager')

@@ -1,12 +1,13 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
-import { type Leader, type PoolObjects } from '@gardener-inplace/state-machine';
+import type { Leader } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { type ClusterObjects, conductorFacts, hasClaims, type LoadedPools, type NeededPods, poolsIn } from './find-pool.js';
-import { obeysInPlacePools } from './plain-pools.js';
+import { type ClusterObjects, hasClaims, type LoadedPools, membersOf, type NeededPods } from './find-pool.js';
+import { obeysInPlacePools } from './in-place-facts.js';
+import { isLeaseOfPool, poolsIn } from './kinds/kinds.js';
 
 /** The client is loaded only where a cluster is asked. */
 const cluster = () => import('../cluster/from-cluster.js');
@@ -19,15 +20,17 @@ const cluster = () => import('../cluster/from-cluster.js');
 export async function poolsOf(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = filename ? poolsIn(await readPoolObjects(call, filename)) : await (await cluster()).poolsFromCluster(call);
-  tellMissing(call, loaded, filename && whatIsMissing(loaded.objects));
-  if (loaded.plainPools.length > 0 && loaded.nodePools.length > 0 && call.positionals.length === 0)
-    writeLine(call.stderr, `note: skipping ${listed(loaded.nodePools.map(({ name }) => name))}, whose machines are not visible`);
-  return { ...loaded, nodePools: [] };
+  const [pools, skipped] = [loaded.pools.filter((pool) => 'plan' in pool), loaded.pools.filter((pool) => !('plan' in pool))];
+  tellMissing(call, { ...loaded, pools }, filename && whatIsMissing(loaded.objects));
+  if (pools.length > 0 && skipped.length > 0 && call.positionals.length === 0)
+    writeLine(call.stderr, `note: skipping ${listed(skipped.map(({ name }) => name))}, whose machines are not visible`);
+  return { ...loaded, pools };
 }
 
-function tellMissing({ stderr }: Call, { pools, plainPools }: LoadedPools, missing: string | undefined): void {
+function tellMissing({ stderr }: Call, { pools, unreadable }: LoadedPools, missing: string | undefined): void {
+  for (const line of unreadable) writeLine(stderr, `warning: ${line}`);
   if (missing !== undefined) writeLine(stderr, `note: ${missing}`);
-  else if (pools.length + plainPools.length === 0) writeLine(stderr, noPools);
+  else if (pools.length === 0) writeLine(stderr, noPools);
 }
 
 /** Whether the objects are those of a cluster with InPlacePools, whose users may never have heard of Gardener. */
@@ -41,12 +44,13 @@ export async function loadPools(call: Call, needed: NeededPods, { withVolumes = 
   const { filename } = call.flags;
   const loaded = await loadObjects(call, needed);
   if (withVolumes) noteMissingVolumes(call, loaded);
-  const unlabelled = loaded.objects.nodes.length - loaded.nodePools.reduce((sum, { members }) => sum + members.length, 0);
-  if (filename && loaded.objects.deployments.length === 0 && unlabelled > 0 && !isPlain(loaded.objects))
-    writeLine(call.stderr, `note: skipping ${counted(unlabelled, 'node')} without a name or the label ${marks.pool}`);
-  if (loaded.nodePools.length > 0) return loaded;
-  const isEmpty = loaded.objects.nodes.length + loaded.objects.deployments.length + loaded.plainPools.length === 0;
-  tellMissing(call, loaded, filename && (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects)));
+  const { nodes, deployments } = loaded.objects;
+  const pooled = filename && deployments.length === 0 && !isPlain(loaded.objects) ? membersOf(loaded).length : nodes.length;
+  if (pooled < nodes.length)
+    writeLine(call.stderr, `note: skipping ${counted(nodes.length - pooled, 'node')} without a name or the label ${marks.pool}`);
+  const isEnough = loaded.pools.some(({ isAuto }) => isAuto === undefined);
+  const isEmpty = nodes.length + deployments.length + loaded.pools.length === 0;
+  tellMissing(call, loaded, filename && !isEnough ? (isEmpty ? noNodesOrMachines : whatIsMissing(loaded.objects)) : undefined);
   return loaded;
 }
 
@@ -59,43 +63,19 @@ export function noteMissingVolumes({ stderr }: Call, { objects: { pods = [], vol
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
 }
 
-/** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */
-export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
-  const names = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
-  return pods.some(({ spec }) => names.has(spec?.nodeName ?? ''));
-}
-
 export const noPools = 'No in-place pools found.';
 
-/** What a command has to assume about a pool that has neither visible machines nor a conductor. */
-const assumptions: Readonly<Record<string, string>> = {
-  simulate: 'the forecast assumes a manual pool',
-  select: 'it is unknown whether the pool is manual',
-};
-
-/** Says what is missing from the answer about pools without machines. */
+/** Says what is missing from the answer. */
 export function tellUnknowns(call: Call, loaded: LoadedPools): void {
-  const { stderr, flags } = call;
-  const { pools, nodePools, plainPools, objects } = loaded;
-  const { pods, budgets, inPlacePools = [] } = objects;
-  const isHidden = objects.areInPlacePoolsHidden === true || (flags.filename !== undefined && inPlacePools.length === 0);
-  if (isHidden && pools.length + nodePools.length > 0 && objects.nodes.some(obeysInPlacePools))
-    writeLine(stderr, 'note: no InPlacePools are visible, so their nodes are not shown');
-  if (nodePools.length + plainPools.length === 0) return;
-  if (nodePools.length > 0) tellOfMachines(call, loaded);
-  if (pods === undefined || budgets === undefined)
-    writeLine(stderr, `note: you may not list ${pods === undefined ? 'pods' : 'disruption budgets'}, so they were not checked`);
-  else if (flags.filename !== undefined && !hasPlacedPods(objects))
-    writeLine(stderr, 'note: the files contain no pods on these nodes, so none were checked');
+  const notes = [hiddenPools(call, loaded) ?? [], loaded.pools.flatMap((pool) => pool.unknowns(call))].flat();
+  for (const note of new Set(notes)) writeLine(call.stderr, `note: ${note}`);
 }
 
-function tellOfMachines({ stderr, flags, command }: Call, { nodePools, objects }: LoadedPools): void {
-  const isAssumed = nodePools.some(({ name, isRolling }) => isRolling && conductorFacts(objects, name).lease === undefined);
-  if (isAssumed && command in assumptions) writeLine(stderr, `note: no machines are visible, so ${assumptions[command]}`);
-  else if (command === 'status' && flags.output === 'wide')
-    writeLine(stderr, "note: no machines are visible, and nodes do not show a pool's strategy, limit or timeouts");
-  if (objects.areLeasesHidden === true)
-    writeLine(stderr, "note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown");
+/** A note if nodes obey InPlacePools that are not among the objects. */
+export function hiddenPools({ flags }: Call, { pools, objects }: LoadedPools): string | undefined {
+  const isHidden = objects.areInPlacePoolsHidden === true || (flags.filename !== undefined && !objects.inPlacePools?.length);
+  const isMissed = isHidden && pools.length > 0 && objects.nodes.some(obeysInPlacePools);
+  return isMissed ? 'no InPlacePools are visible, so their nodes are not shown' : undefined;
 }
 
 const whereNodesAre = "Nodes are in the Shoot's cluster: add `kubectl get nodes,pods,pdb -A -o json` from there with another -f";
@@ -104,7 +84,8 @@ const noNodesOrMachines = `the files contain no Node and no MachineDeployment. $
 
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
 function whatIsMissing(objects: ClusterObjects): string | undefined {
-  const { deployments, machineSets, machines, nodes, inPlacePools = [] } = objects;
+  const { deployments, machineSets, machines, nodes, inPlacePools = [], leases = [] } = objects;
+  if (deployments.length === 0 && nodes.length > 0 && leases.some(isLeaseOfPool)) return undefined;
   if (isPlain(objects)) {
     const kind = nodes.length === 0 ? 'Node' : inPlacePools.length === 0 ? 'InPlacePool' : undefined;
     return kind && `the files contain no ${kind}. ${howToSavePools}`;

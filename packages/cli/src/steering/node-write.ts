@@ -3,7 +3,8 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { NodePatch } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
-import { indexMembers, type PoolMember } from '../pools/members.js';
+import { indexMembers } from '../pools/find-pool.js';
+import type { PoolMember } from '../pools/pool.js';
 
 /** How often a node is looked at again when something else changed it meanwhile; kubelets write every few seconds. */
 const attempts = 5;

@@ -1,7 +1,8 @@
+import { nameOf } from '@gardener-inplace/api/helpers';
 import { requireAccess } from '@gardener-inplace/kube-runtime';
 import type { NodePatch } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
-import type { PausablePool } from './pause.js';
+import type { Pause } from '../pools/pool.js';
 
 /**
  * Makes sure that the person may write all nodes that a command is about to, before it asks or begins.
@@ -15,17 +16,12 @@ export async function requireNodeRights({ target, options }: Cluster, patches: r
   await requireAccess(target, [{ apiGroups: [''], resources: [...resources], verbs: ['patch'] }], options);
 }
 
-/** The same for InPlacePools, and for the deployments of other pools. */
-export async function requirePauseRights({ control, target, options }: Cluster, pools: readonly PausablePool[]): Promise<void> {
-  const resourceNames = pools.flatMap((pool) => ('pool' in pool ? pool.name : []));
-  if (resourceNames.length > 0)
-    await requireAccess(
-      target,
-      [{ apiGroups: ['inplace.gardener.cloud'], resources: ['inplacepools'], resourceNames, verbs: ['patch'] }],
-      options,
-    );
-  const deployments = pools.flatMap((pool) => ('snapshot' in pool ? pool.snapshot.deployments : []));
-  const namespaces = new Set(deployments.map(({ metadata }) => metadata?.namespace));
-  const rule = { apiGroups: ['machine.sapcloud.io'], resources: ['machinedeployments'], verbs: ['patch'] };
-  for (const namespace of namespaces) await requireAccess(control, [rule], { ...options, namespace });
+/** The same for the objects that pause pools. The right to patch one without a namespace is usually granted by name. */
+export async function requirePauseRights(cluster: Cluster, pauses: readonly Pause[]): Promise<void> {
+  for (const { store, resource, objects } of pauses) {
+    const namespace = objects[0]?.metadata?.namespace;
+    const names = namespace === undefined && { resourceNames: objects.map(nameOf) };
+    const rule = { apiGroups: [resource.group], resources: [resource.plural], ...names, verbs: ['patch'] };
+    await requireAccess(cluster[store], [rule], { ...cluster.options, namespace });
+  }
 }

@@ -1,5 +1,6 @@
-import { encodeEffects, type NodePatch, transitionFor } from '@gardener-inplace/state-machine';
-import type { PoolMember } from '../pools/members.js';
+import { marks as keys, type Node } from '@gardener-inplace/api';
+import { encodeEffects, type NodeMarks, type NodePatch, transitionFor } from '@gardener-inplace/state-machine';
+import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 
 /**
@@ -8,15 +9,13 @@ import { Problem } from '../problem/problem.js';
  *
  * @throws Problem if the node has not failed.
  */
-export function retryPatch({ name, pool, node, phase, marks, machine, plain }: PoolMember, now: string): NodePatch | undefined {
-  // Without the machines, only a claim shows that our controller is in charge. It replaces a target that is out of date.
-  const target = machine === undefined ? marks.claim?.target : machine.targetHash;
-  const isManaged = target === undefined || machine?.leader === 'machine-controller-manager';
+export function retryPatch({ name, pool, node, phase, marks, isAuto, target }: PoolMember, now: string): NodePatch | undefined {
+  const isManaged = target === undefined;
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined) {
-    const isWaitingForAgent = (machine ?? plain) === undefined && (phase === 'Ready' || phase === 'Updating');
+    const isWaitingForAgent = isAuto === undefined && (phase === 'Ready' || phase === 'Updating');
     throw new Problem('NOT_FAILED', {
-      where: `node/${name} of pool ${pool}`,
+      where: `node/${name} of pool ${pool.name}`,
       detail: `its update did not fail: it is ${phase}`,
       help: isWaitingForAgent
         ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of the conductor's policy"
@@ -24,12 +23,35 @@ export function retryPatch({ name, pool, node, phase, marks, machine, plain }: P
     });
   }
   // machine-controller-manager drains only a selected node, and the label may have been removed since the failure.
-  return encodeEffects(node, isManaged && marks.candidate ? [...row.then, 'add selected'] : row.then, {
+  const patch = encodeEffects(node, isManaged && marks.candidate ? [...row.then, 'add selected'] : row.then, {
     // This vocabulary resets the condition as well as the labels of GEP-0031.
     vocabulary: 'shipped',
     now,
     owner: '',
     ...(target !== undefined && { claim: { target, since: now } }),
-    keepsSelection: isManaged || (machine ?? plain)?.isAuto !== true || marks.claim === undefined,
+    keepsSelection: isManaged || isAuto !== true || marks.claim === undefined,
   });
+  return patch && isGardenlets(node, marks) ? withDrainRequest(patch, marks, now) : patch;
+}
+
+/** In a self-hosted Shoot, gardenlet updates the control plane nodes that have no Machine. It uses neither candidates nor claims. */
+function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): boolean {
+  const has = (label: string): boolean => metadata?.labels?.[label] !== undefined;
+  return has(keys.pool) && has(keys.controlPlane) && !has(keys.nodeMachineName) && !candidate && claim === undefined;
+}
+
+/**
+ * gardenlet drains a node whose agent asks for it, but takes one that is cordoned already for one in progress. It drains that only if the
+ * node has a start time, and then tells the agent to begin.
+ *
+ * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate/reconciler.go
+ */
+function withDrainRequest({ subresource, body }: NodePatch, { cordoned }: NodeMarks, now: string): NodePatch {
+  const { metadata } = body as Node;
+  const annotations = {
+    ...metadata?.annotations,
+    [keys.gardenletNeedsDrain]: 'true',
+    ...(cordoned && { [keys.gardenletDrainStart]: now }),
+  };
+  return { subresource, body: { ...body, metadata: { ...metadata, annotations } } };
 }

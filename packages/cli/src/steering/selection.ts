@@ -1,5 +1,5 @@
 import { encodeEffects, holdOf, type NodePatch } from '@gardener-inplace/state-machine';
-import type { PoolMember } from '../pools/members.js';
+import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 
 /**
@@ -7,20 +7,19 @@ import { Problem } from '../problem/problem.js';
  *
  * @throws Problem if the node cannot be selected.
  */
-export function selectionPatch({ name, pool, node, phase, machine, plain }: PoolMember, now: string): NodePatch | undefined {
+export function selectionPatch({ name, pool, node, phase, isAuto, isUpdated }: PoolMember, now: string): NodePatch | undefined {
   const refusal = (code: string, detail: string, help: string): Problem =>
-    new Problem(code, { where: `node/${name} of pool ${pool}`, detail, help });
-  if ((machine ?? plain)?.isAuto)
-    throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
+    new Problem(code, { where: `node/${name} of pool ${pool.name}`, detail, help });
+  if (isAuto) throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
   if (phase === 'Failed')
     throw refusal('FAILED', 'its update failed', `see kubectl inplace explain ${name}, then kubectl inplace retry ${name}`);
   if (phase === 'Idle') {
-    if (machine?.isUpdated === false)
+    if (isUpdated === false)
       throw refusal('NO_CANDIDATE', 'the node is not a candidate yet', 'try again in a moment; see kubectl inplace status');
     throw refusal(
       'NO_CANDIDATE',
-      machine ? 'the node is already up to date' : 'the node is not a candidate',
-      plain ? `see kubectl inplace explain ${name}` : 'select it when an update is pending',
+      isUpdated ? 'the node is already up to date' : 'the node is not a candidate',
+      isUpdated ? 'select it when an update is pending' : `see kubectl inplace explain ${name}`,
     );
   }
   if (phase !== 'Candidate') return undefined;

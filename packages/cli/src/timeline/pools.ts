@@ -1,12 +1,11 @@
-import { decodeNode, type PoolPolicy, rolloutHistory, type Timeline } from '@gardener-inplace/state-machine';
+import { decodeNode, type PoolPolicy, type Timeline } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';
-import { targetPhrases } from '../output/plain-pool.js';
-import { type ReportedPool, reportPools } from '../output/pool-report.js';
-import { allPools, conductorFacts, type LoadedPools } from '../pools/find-pool.js';
+import { reportPools, targetPhrases } from '../output/pool-report.js';
+import type { LoadedPools } from '../pools/find-pool.js';
 import type { SimulatedPool } from '../pools/forecasts.js';
-import { snapshotOf } from '../pools/plain-pools.js';
+import type { ReportedPool } from '../pools/pool.js';
 import { timelinePage } from './page.js';
 
 /** The page of `status`. An empty policy means that the user gave none. */
@@ -18,15 +17,9 @@ export function historyPage(
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const { pools, objects } = loaded;
-  const timelines = allPools(loaded).map((pool, index): Timeline => {
-    const namespace = 'namespace' in pool ? pool.namespace : '';
-    const source = 'pool' in pool ? snapshotOf(pool, objects, policy) : pool;
-    const history = rolloutHistory(source, {
-      ...conductorFacts(objects, pool.name),
-      ...(Object.keys(policy).length > 0 && { policy }),
-      now,
-    });
+  const { pools } = loaded;
+  const timelines = pools.map((pool, index): Timeline => {
+    const history = pool.history(policy, now);
     const report = reported[index]?.report;
     const sentences = new Map(report?.nodes.map(({ node, missingNode = node, detail }) => [missingNode, detail]));
     // The report has the same sentences as the history, with commands.
@@ -39,7 +32,7 @@ export function historyPage(
       nodes,
       note: withTarget(reported[index], history.note),
       versions: report?.versions,
-      pool: titleOf(pool.name, namespace, pools),
+      pool: titleOf(pool.name, pool.namespace, pools),
     };
   });
   return timelinePage(pageTitle('Rollout so far', loaded, context), timelines, blocksHtml(details));
@@ -76,7 +69,7 @@ export function forecastPage(
 }
 
 const withTarget = (pool: ReportedPool | undefined, note = ''): string =>
-  [...targetPhrases(pool?.inPlacePool).map((phrase) => `The pool has the ${phrase}.`), note].join(' ');
+  [...targetPhrases(pool).map((phrase) => `The pool has the ${phrase}.`), note].join(' ');
 
 /** The kubeconfig's context, if a page is made from a cluster. With two kubeconfigs, the machines' namespace names the cluster. */
 export async function contextName(call: Call): Promise<string | undefined> {
@@ -86,9 +79,10 @@ export async function contextName(call: Call): Promise<string | undefined> {
 }
 
 /** Names the cluster by its Shoot, by the namespace of its machines, or by the kubeconfig's context. */
-function pageTitle(title: string, { pools, objects: { shootInfo } }: LoadedPools, context: string | undefined): string {
+function pageTitle(title: string, { pools, objects: { shootInfo, deployments } }: LoadedPools, context: string | undefined): string {
   const { projectName, shootName } = shootInfo ?? {};
-  const namespaces = new Set(pools.map(({ namespace }) => namespace));
+  const shown = new Set(pools.map(({ namespace }) => namespace));
+  const namespaces = new Set(deployments.flatMap(({ metadata }) => metadata?.namespace ?? []).filter((each) => shown.has(each)));
   const shoot = shootName && [projectName, shootName].filter(Boolean).join('/');
   const cluster = namespaces.size > 1 ? context : shoot || [...namespaces][0] || context;
   return cluster ? `${title}: ${cluster}` : title;

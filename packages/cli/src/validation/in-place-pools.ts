@@ -1,8 +1,8 @@
 import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
-import { checkPolicy } from '@gardener-inplace/state-machine';
+import { checkPolicy, policyWarnings } from '@gardener-inplace/state-machine';
 import { type FieldError, reviewInPlacePool } from '@gardener-inplace/validation';
 import type { FileObject } from '../files/read-objects.js';
-import { lostFeatures } from '../pools/plain-pools.js';
+import { lostFeatures } from '../pools/in-place-facts.js';
 import type { Checked } from './check-object.js';
 
 type Plain = FileObject['value'];
@@ -44,10 +44,15 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, 
     detail,
     params: {},
   }));
+  const skipped = policy.ok && pool.spec.orchestrationType === 'Manual' ? policyWarnings(policy.value, 'by-hand') : [];
   return {
     depth: 'rules',
     errors: [...versionErrors, ...ofPolicy],
-    warnings: [...warnings, ...lostFeatures({ pool, pools: [pool], nodes, pods })],
+    warnings: [
+      ...warnings,
+      ...skipped.map(({ detail, help }) => `spec.policy: ${detail}; ${help}`),
+      ...lostFeatures({ pool, pools: [pool], nodes, pods }),
+    ],
     note: pool.spec.kubernetesVersion === undefined ? undefined : gap,
   };
 }

@@ -93,6 +93,18 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
     expect(status?.conditions?.find(({ type }) => type === 'InPlaceUpdate')?.reason).toBe('CandidateForUpdate');
   });
 
+  it.each([
+    ['that is cordoned, with a start time', true, { [marks.gardenletDrainStart]: '2026-11-30T12:00:00.000Z' }],
+    ['that is not cordoned, within its limit', false, {}],
+  ])('retry has gardenlet drain a control plane node of a self-hosted Shoot %s', async (_, unschedulable, start) => {
+    const failed = node('gpu-2', { [marks.controlPlane]: '', [marks.updateResult]: 'failed' }, 'UpdateFailed');
+    const annotations = { [marks.updatingOsVersion]: '1592.4.0', [marks.updateFailedReason]: 'rolled back' };
+    shoot.changeNode('gpu-2', () => ({ ...failed, metadata: { ...failed.metadata, annotations }, spec: { unschedulable } }));
+    expect((await shoot.inplace('retry', 'gpu-2', '--yes')).code).toBe(0);
+    expect(shoot.node('gpu-2').metadata?.labels).toEqual({ [marks.pool]: 'gpu', [marks.controlPlane]: '' });
+    expect(shoot.node('gpu-2').metadata?.annotations).toEqual({ [marks.gardenletNeedsDrain]: 'true', ...start });
+  });
+
   it('status --watch redraws in place, without access to pods', async () => {
     refuse('pods', 403);
     const interrupt = new AbortController();

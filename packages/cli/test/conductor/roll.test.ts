@@ -3,7 +3,7 @@ import { marks, resources } from '@gardener-inplace/api';
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { lines } from '../run-command.js';
-import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import { candidate, gpuNode, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 let shoot: ShootCluster;
 beforeEach(async () => void (shoot = await startShootCluster(['a', 'b'])));
@@ -94,6 +94,20 @@ it('exits with 1 and names the node when a failure uses up the limit', async () 
   shoot.onSelected = (name) => shoot.put(name, { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
   expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 1, stderr: expect.stringMatching(/failed on a .*NODES_FAILED.*retry/s) });
 });
+
+it('says once that a pool is stuck, goes on waiting, and ends when it is done', async () => {
+  shoot.cluster.store.put(resources.nodes, { ...gpuNode('c', {}), spec: { unschedulable: true } });
+  let [now, stdout] = [Date.parse('2026-11-30T12:00:00Z'), ''];
+  const write = (line: string): void => {
+    stdout += line;
+    if (line.includes('needs a person')) shoot.put('c', {});
+    if (!line.includes('waiting:')) return;
+    now += 2 * 3_600_000;
+    shoot.put('b', { ...candidate, [marks.zone]: 'z' });
+  };
+  const { code } = await shoot.run('roll gpu --yes', { stdout: { write }, now: () => new Date(now) });
+  expect([code, stdout.match(/needs a person/g)?.length, shoot.selections.length]).toEqual([0, 1, 2]);
+}, 60_000);
 
 it('leaves held nodes out of the question', async () => {
   await shoot.run('hold a');

@@ -29,13 +29,6 @@ describe('advice', () => {
     expect(sharedSentenceOf(blocker({ action: { type: 'retry', node: 'a' } }))).toBe('why; run kubectl inplace retry NODE');
   });
 
-  it.each([
-    [false, "the pool's Lease"],
-    [true, 'status.record'],
-  ])('says where a damaged record is: in an InPlacePool: %s', (isPlain, place) => {
-    expect(sharedSentenceOf(blocker({ code: 'RECORD_UNREADABLE' }), isPlain)).toContain(place);
-  });
-
   it("adds commands to warnings and to an agent's problems", () => {
     const warnings: PoolWarning[] = [
       { code: 'SET_ASIDE', detail: '', help: 'undo it' },

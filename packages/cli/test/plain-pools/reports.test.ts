@@ -78,8 +78,9 @@ it.each([
 it('shows an error in the policy that only the controller can see', async () => {
   const message = 'spec.policy.checks[0]: the Secret is elsewhere; correct the pool';
   const conditions = [{ type: 'Blocked', status: 'True', reason: 'PoolInvalid', message, lastTransitionTime: '2026-11-30T11:00:00Z' }];
-  const items = [{ ...workers, status: { observedGeneration: 1, conditions } }, plainNode('w2', workers, 'outdated')];
-  expect((await fromFiles('explain w2', items)).stdout).toContain(`POOL_INVALID: ${message}\n`);
+  const spec = { ...workers.spec, policy: { checks: [{ name: 'ceph', secret: 'ops/ceph' }] } };
+  const items = [{ ...workers, spec, status: { observedGeneration: 1, conditions } }, plainNode('w2', workers, 'outdated')];
+  expect((await fromFiles('explain w2', items)).stdout).toContain(`POOL_INVALID: status: the controller reports "${message}"`);
 });
 
 it.each([
@@ -120,7 +121,7 @@ describe("beside Gardener's pools", () => {
 
   it('shows and completes both kinds', async () => {
     landscape = await startPlainCluster(objects, gardenerPools);
-    expect((await landscape.inplace('status')).stdout).toMatch(/^NAME .*\nauto .*\nhand .*\nworkers /);
+    expect((await landscape.inplace('status')).stdout).toMatch(/^NAME .*\nauto .*\nhand .*\nworkers /m);
     const { stdout } = await runCommand(['__complete', 'pause', '--kubeconfig', landscape.kubeconfig, '--request-timeout', '1m', '-A', '']);
     expect(stdout).toBe(lines('auto', 'hand', 'workers', ':4'));
   });

@@ -20,6 +20,7 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
   [{ nodeSelector: { matchLabels: { gpu: 'yes' } } }, 0, 'any kubelet can set these labels'],
   [{ kubernetesVersion: '1.35.0' }, 1, 'would skip a minor version'],
   [{ policy: { canary: 0, soak: '1h' } }, 1, 'spec.policy.soak: needs a canary'],
+  [{ orchestrationType: 'Manual', policy: { canary: 2 } }, 0, 'spec.policy: canary has no effect'],
   [{ reboot: 'Never' }, 1, 'spec.apply: '],
 ])('validate judges a pool with %j', async (spec, code, text) => {
   const [pool, file] = [plainPool('workers', spec), join(folder, 'objects.json')];

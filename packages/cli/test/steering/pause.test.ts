@@ -1,6 +1,7 @@
 import type { MachineDeployment } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { Cluster } from '../../src/cluster/cluster.js';
+import { machinePool } from '../../src/pools/kinds/machines.js';
 import { setPaused } from '../../src/steering/pause.js';
 
 const deployment = (name: string, resourceVersion: string): MachineDeployment => ({
@@ -19,7 +20,8 @@ describe('pausing', () => {
     const call = { command: 'pause', positionals: [], flags: {}, env: {}, stdout: { write: () => true }, stderr: { write: () => true } };
     const deployments = [deployment('pool-z2', '7'), deployment('pool-z1', '9')];
     const snapshot = { deployments, machineSets: [], machines: [], nodes: [] };
-    expect(await setPaused(call, cluster, { namespace: 'shoot', name: 'pool', snapshot }, true)).toBe(true);
+    const pool = machinePool({ namespace: 'shoot', name: 'pool', snapshot }, snapshot);
+    expect(await setPaused(call, cluster, pool.pause!(), true)).toBe(true);
     expect(written).toEqual([
       ['pool-z1', { metadata: { uid: 'uid-pool-z1', resourceVersion: '9' }, spec: { paused: true } }],
       ['pool-z2', { metadata: { uid: 'uid-pool-z2', resourceVersion: '7' }, spec: { paused: true } }],

@@ -1,4 +1,4 @@
-import type { MachineDeployment } from '@gardener-inplace/api';
+import { type MachineDeployment, resources } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { describe, expect, it } from '@jest/globals';
 import { explainFailure } from '../../src/problem/explain-failure.js';
@@ -57,7 +57,7 @@ describe('§10.7 before a command writes', () => {
   it('a pause needs the deployments of the pool, in their namespace', async () => {
     const { asked, cluster } = clusterThatAllowsNodes();
     const deployments = ['z1', 'z2'].map((name) => ({ metadata: { name, namespace: 'shoot' } }) as MachineDeployment);
-    const pools = [{ name: 'p', snapshot: { deployments } }] as never;
+    const pools = [{ store: 'control', resource: resources.machineDeployments, objects: deployments }] as const;
     expect(await told(requirePauseRights(cluster, pools))).toContain(
       'may not patch machinedeployments of machine.sapcloud.io in namespace shoot (ACCESS_MISSING)',
     );

@@ -1,0 +1,91 @@
+// `status --wait`. It lists the objects anew each time, because a watch that is silently broken could end it on an old state.
+import { listed } from '@gardener-inplace/api/helpers';
+import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
+import { reportPools, stateOf } from '../output/pool-report.js';
+import { writeLine } from '../output/sanitize.js';
+import { knownPools, type LoadedPools, narrowPools, type NeededPods } from '../pools/find-pool.js';
+import { hiddenPools } from '../pools/pool-objects.js';
+import type { Doubt, ReportedPool } from '../pools/pool.js';
+import { Problem } from '../problem/problem.js';
+import { timeLimitOf, withCluster } from './cluster.js';
+import { readVisiblePools } from './read-pools.js';
+
+const shortestPause = 2000;
+const longestPause = 60_000;
+
+interface End {
+  readonly loaded: LoadedPools;
+  /** Undefined if the pools are complete. */
+  readonly problem: Problem | undefined;
+}
+
+/** Reads the pools until they are complete, one needs a person, or `--timeout` has passed. Once it has read them, it waits out outages. */
+export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): Promise<End> {
+  const deadline = performance.now() + (timeLimitOf(call, 'timeout') ?? Infinity);
+  return withCluster(call, async (cluster) => {
+    let [loaded, last]: [LoadedPools | undefined, string] = [undefined, ''];
+    for (;;) {
+      const started = performance.now();
+      let progress: string;
+      try {
+        loaded = await readVisiblePools(cluster, needed);
+        const pools = reportPools(narrowPools(loaded, call.positionals[0]), policy, cluster.now());
+        const problem = needOfPerson(pools);
+        if (problem !== undefined || pools.every(isSettled)) return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
+        progress = listed(pools.filter((pool) => !isSettled(pool)).map(progressOf));
+      } catch (error) {
+        if (loaded === undefined || call.signal?.aborted || !isKubeError(error) || retryFor(error).kind === 'never') throw error;
+        progress = `the API server (${error.message})`;
+      }
+      if (progress !== last) writeLine(call.stderr, `waiting for ${progress}`);
+      last = progress;
+      const left = deadline - performance.now();
+      if (left <= 0) return { loaded, problem: timedOut(progress) };
+      // A large cluster is read less often, so that waiting occupies neither this computer nor the server.
+      const pause = Math.min(Math.max(shortestPause, 10 * (performance.now() - started)), longestPause);
+      await sleep(systemClock, Math.min(pause, left), call.signal);
+      call.signal?.throwIfAborted();
+    }
+  });
+}
+
+const isSettled = ({ report, doubt }: ReportedPool): boolean => report.poolStatus.state === 'done' && !doubt?.isStale;
+
+function progressOf(reported: ReportedPool): string {
+  const { pool, report, total, doubt } = reported;
+  return `pool ${pool} (${doubt?.isStale ? doubt.detail : `${stateOf(reported)}, ${report.updated} of ${total} nodes updated`})`;
+}
+
+const timedOut = (progress: string): Problem =>
+  new Problem('TIMED_OUT', {
+    where: 'kubectl inplace status --wait',
+    detail: `timed out waiting for ${progress}`,
+    help: 'the rollout goes on; run this command again, or see kubectl inplace explain POOL',
+  });
+
+/** A change that the pool's program has not seen yet may be the remedy. */
+function needOfPerson(pools: readonly ReportedPool[]): Problem | undefined {
+  const found = pools.find(({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale);
+  const { code = '' } = found?.report.poolStatus.needsPerson ?? {};
+  return (
+    found &&
+    new Problem(code, { where: `pool ${found.pool}`, detail: 'the pool needs a person', help: `see kubectl inplace explain ${found.pool}` })
+  );
+}
+
+/** Why pools that look complete may not be. Waiting longer would not tell. */
+function whyUnknown(call: Call, loaded: LoadedPools, pools: readonly ReportedPool[]): Problem | undefined {
+  const isOfAll = call.positionals.length === 0;
+  const hidden = hiddenPools(call, loaded);
+  const [doubt]: readonly Doubt[] = [
+    pools.length === 0 ? { detail: 'there is no pool to wait for', help: knownPools([]) } : [],
+    isOfAll && hidden !== undefined ? { detail: hidden, help: 'ask for the right to list inplacepools, or name a pool' } : [],
+    isOfAll ? loaded.unreadable.map((detail) => ({ detail, help: 'restart its program, or name a pool' })) : [],
+    loaded.objects.pods === undefined ? { detail: 'you may not list pods', help: 'ask for a ClusterRole that can list pods' } : [],
+    pools.flatMap((pool) => pool.doubt ?? []),
+  ].flat();
+  const where = 'kubectl inplace status --wait';
+  return doubt && new Problem('STATE_UNKNOWN', { where, detail: `cannot tell whether all is complete: ${doubt.detail}`, help: doubt.help });
+}

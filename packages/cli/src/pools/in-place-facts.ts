@@ -1,0 +1,26 @@
+import { type InPlacePool, marks, type Node, parseVersion, type Pod } from '@gardener-inplace/api';
+import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { preflight } from '@gardener-inplace/declared-features';
+import { assignmentOf } from '@gardener-inplace/state-machine';
+
+/** Whether an agent that obeys InPlacePools has reported on the node. That shows even where the pools cannot be read. */
+export const obeysInPlacePools = ({ metadata }: Node): boolean =>
+  metadata?.annotations?.[marks.hostReport] !== undefined && metadata.labels?.[marks.pool] === undefined;
+
+interface Surroundings {
+  readonly pool: InPlacePool;
+  readonly pools: readonly InPlacePool[];
+  readonly nodes: readonly Node[];
+  readonly pods: readonly Pod[];
+}
+
+/** Names the pods that need a declared feature which the pool's new kubelets lack. */
+export function lostFeatures({ pool, pools, nodes, pods }: Surroundings): readonly string[] {
+  const { kubernetesVersion: kubeletVersion = '' } = pool.spec;
+  if (!parseVersion(kubeletVersion).ok) return [];
+  const members = nodes.filter((node) => assignmentOf(node, pools).pool === pool).map(nameOf);
+  const { refused, ignored, stranded } = preflight({ nodes, pods, change: { nodes: members, kubeletVersion } });
+  const names = [...new Set([...refused, ...ignored, ...stranded].map(({ namespace, name }) => `${namespace}/${name}`))];
+  const help = `see kubectl inplace features --kubelet-version ${kubeletVersion}`;
+  return names.length === 0 ? [] : [`kubelet ${kubeletVersion} lacks declared features that ${listed(names, 20)} would need; ${help}`];
+}

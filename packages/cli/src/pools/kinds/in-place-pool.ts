@@ -1,0 +1,163 @@
+// An InPlacePool, which holds its own policy and record.
+import { type InPlacePool, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
+import { findCondition, nameOf, own } from '@gardener-inplace/api/helpers';
+import {
+  assignmentOf,
+  checkPolicy,
+  type Decision,
+  decodeNode,
+  forecastPool,
+  type ForecastPoolOptions,
+  hostReportOf,
+  planInPlacePool,
+  type PoolForecast,
+  type PoolPolicy,
+  resolvePolicy,
+  rolloutHistory,
+  setAsideWrite,
+  type Write,
+} from '@gardener-inplace/state-machine';
+import { reviewInPlacePool } from '@gardener-inplace/validation';
+import type { Call } from '../../command-line/command.js';
+import { adviceWith, detailOf } from '../../output/advice.js';
+import { limitLines, reportOfPlan } from '../../output/pool-report.js';
+import { shorten, writeLine } from '../../output/sanitize.js';
+import { knownChanges } from '../../output/versions.js';
+import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
+import { lostFeatures } from '../in-place-facts.js';
+import type { Doubt, Pool, PoolFigures } from '../pool.js';
+
+const advice = adviceWith({ select: (node) => `run kubectl inplace select ${node}` });
+
+export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
+  const [name, isAuto] = [nameOf(stored), stored.spec.orchestrationType !== 'Manual'];
+  const snapshotWith = (policy?: PoolPolicy) => snapshotOf(stored, objects, policy);
+  function drainTimeout(given: PoolPolicy): number | undefined {
+    const policy = checkPolicy(ifGiven(given) ?? stored.spec.policy ?? {});
+    return policy.ok ? resolvePolicy(policy.value).drainTimeoutMilliseconds : undefined;
+  }
+  const pool: Pool = {
+    ...{ name, namespace: '', advice, isAuto, mayBeConducted: false },
+    members: () =>
+      objects.nodes.flatMap((node) => {
+        // A node that another pool selects too obeys neither.
+        if (assignmentOf(node, objects.inPlacePools ?? []).pool !== stored) return [];
+        const { phase, marks } = decodeNode(node);
+        return { name: nameOf(node), pool, node, phase, marks, isAuto, target: marks.claim?.target, drainTimeout };
+      }),
+    unknowns: (call) => uncheckedPods(call, objects),
+    report: (policy, now) => reportOf(snapshotWith(policy), isAuto, now),
+    history: (policy, now) => rolloutHistory(snapshotWith(policy), { now }),
+    forecast(call, options) {
+      warnAhead(call, snapshotWith(options.policy));
+      return forecastInOrder(stored, objects, options, call.positionals.length === 0);
+    },
+    plan(call, policy, now) {
+      const snapshot = snapshotWith(policy);
+      const { status, decisions, nodes, blocker } = planInPlacePool(snapshot, now);
+      warnAhead(call, snapshot);
+      if (blocker?.code === 'POOL_INVALID') writeLine(call.stderr, `warning: pool ${name}: ${detailOf(blocker)}`);
+      return { decisions: [...recording(stored, status), ...decisions], nodes };
+    },
+    pause: () => ({ store: 'target', resource: resources.inPlacePools, objects: [stored] }),
+    setAside: (...request) => setAsideWrite(snapshotWith(), ...request),
+  };
+  return pool;
+}
+
+type Snapshot = ReturnType<typeof snapshotOf>;
+
+/** What the controller would plan with. A policy that is not empty replaces the pool's own. */
+function snapshotOf(stored: InPlacePool, objects: ClusterObjects, policy: PoolPolicy = {}) {
+  const { inPlacePools = [], nodes, pods = [], budgets = [], volumes, replicas, serverVersion } = objects;
+  const pool = ifGiven(policy) ? { ...stored, spec: { ...stored.spec, policy: { ...policy } } } : stored;
+  const pools = inPlacePools.map((each) => (each === stored ? pool : each));
+  const review = reviewInPlacePool(pool, { pools, nodes, serverVersion });
+  const errors = review.errors.length > 0 || pool !== stored ? review.errors : errorsInStatus(pool);
+  return { pool, pools, nodes, pods, budgets, volumes, replicas, review: { ...review, errors } };
+}
+
+/** Only the controller knows its namespace, and so which Secrets the checks and hooks may name. */
+function errorsInStatus(pool: InPlacePool): readonly { readonly field: string; readonly detail: string }[] {
+  const [blocked, policy] = [findCondition(pool, 'Blocked'), checkPolicy(pool.spec.policy ?? {})];
+  const hasCalls = policy.ok && (policy.value.checks ?? policy.value.hooks) !== undefined;
+  const isRefused = hasCalls && blocked?.reason === 'PoolInvalid' && doubtAbout(pool) === undefined;
+  return isRefused ? [{ field: 'status', detail: `the controller reports "${blocked.message}"` }] : [];
+}
+
+function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
+  const seen = status?.observedGeneration;
+  if (seen !== undefined && seen >= (metadata?.generation ?? 0)) return undefined;
+  const detail = `no controller has seen ${seen === undefined ? '' : 'the last change of '}this pool`;
+  return { detail, help: 'check that gardener-inplace-controller is running with inPlacePools: true', isStale: true };
+}
+
+function reportOf(snapshot: Snapshot, isAuto: boolean, now: string): PoolFigures {
+  const { pool, review } = snapshot;
+  const plan = planInPlacePool(snapshot, now);
+  const { budget, versions, checks, nodes } = plan;
+  const doubt = doubtAbout(pool);
+  const report = { budget, ...reportOfPlan(plan, doubt), ...(versions && { versions: knownChanges(versions) }), ...(checks && { checks }) };
+  const shown = new Set(nodes.map(({ node }) => node));
+  const answers = snapshot.nodes.flatMap((node) => {
+    const found = shown.has(nameOf(node)) ? hostReportOf(node) : undefined;
+    return found ? [[nameOf(node), { ...found, isCurrent: found.revision === assignmentOf(node, [pool]).revision }] as const] : [];
+  });
+  const byNode = Object.fromEntries(answers);
+  const limit = isAuto ? budget.maxUnavailable + budget.surge : '';
+  return {
+    ...{ report, doubt },
+    moreData(node) {
+      const hostReports = Object.fromEntries(answers.filter(([name]) => name === (node ?? name)));
+      return { inPlacePool: { target: pool.spec.target, warnings: review.warnings, hostReports } };
+    },
+    // It also counts the nodes that it has lost, or shares with another pool.
+    ...{ total: nodes.length, away: budget.selected + budget.down, limit, limitLines: limitLines(report, limit) },
+    ...{ target: pool.spec.target ?? '', remarks: review.warnings },
+    cells: { AGENT: ({ node }) => (own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? '')) },
+    nodeLine({ node }) {
+      const found = own(byNode, node);
+      if (found === undefined) return 'agent: no report';
+      const about = found.isCurrent ? '' : ', for another target or other commands';
+      return `agent: reported ${found.state} at ${found.at}${about}${found.detail ? `: ${shorten(found.detail)}` : ''}`;
+    },
+  };
+}
+
+/** For commands that look ahead: whether a controller is at work, what the rules warn of, and which pods the new kubelets would affect. */
+function warnAhead({ stderr }: Call, snapshot: Snapshot): void {
+  const { pool, review } = snapshot;
+  const doubt = doubtAbout(pool);
+  if (doubt !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${doubt.detail}; ${doubt.help}`);
+  const refused = review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`);
+  for (const warning of [...refused, ...review.warnings, ...lostFeatures(snapshot)])
+    writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
+}
+
+/** Forecasts the pool after those that go before it. They keep their own policy unless `isForAll`. */
+function forecastInOrder(last: InPlacePool, objects: ClusterObjects, given: ForecastPoolOptions, isForAll: boolean): PoolForecast {
+  const ends = new Map<string, number>();
+  function endOf(name: string): number {
+    const pool = objects.inPlacePools?.find((each) => nameOf(each) === name);
+    if (pool !== undefined && !ends.has(name)) forecast(pool, isForAll ? given : { ...given, policy: undefined, changes: undefined });
+    return ends.get(name) ?? Infinity;
+  }
+  function forecast(pool: InPlacePool, options: ForecastPoolOptions): PoolForecast {
+    // A pool that is still being forecast waits for itself.
+    ends.set(nameOf(pool), Infinity);
+    const end = Math.max(...(pool.spec.after ?? []).map(endOf));
+    const afterEndsAt = Number.isFinite(end) && end > new Date(options.now).getTime() ? new Date(end) : undefined;
+    const result = forecastPool(snapshotOf(pool, objects, options.policy), { ...options, afterEndsAt });
+    if (result.rollout.isComplete) ends.set(nameOf(pool), Date.parse(result.rollout.endsAt ?? result.rollout.now));
+    return result;
+  }
+  return forecast(last, given);
+}
+
+/** The controller stores the record before any other write. For a control plane node, that is all that the first plan does. */
+function recording(pool: InPlacePool, status: InPlacePoolStatus): readonly Decision[] {
+  if (status.record === pool.status?.record) return [];
+  const address = { store: 'target', resource: resources.inPlacePools, object: { name: nameOf(pool) }, subresource: 'status' } as const;
+  const writes: readonly Write[] = [{ ...address, verb: 'patch', type: 'merge', body: { status } }];
+  return [{ kind: 'record', subject: `InPlacePool/${nameOf(pool)}`, why: 'its slots or progress changed', writes }];
+}

@@ -1,0 +1,96 @@
+// A pool that a program of the user's rolls with `runNodeRollout`. Its Lease describes it.
+import { marks, type Node } from '@gardener-inplace/api';
+import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import {
+  decodeNode,
+  forecastPool,
+  type LeasedPool,
+  nodePools,
+  planNodes,
+  type PoolPolicy,
+  resolvePolicy,
+  rolloutHistory,
+} from '@gardener-inplace/state-machine';
+import { adviceWith } from '../../output/advice.js';
+import { reportOfPlan } from '../../output/pool-report.js';
+import { Problem } from '../../problem/problem.js';
+import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
+import type { Doubt, Pool, PoolFigures } from '../pool.js';
+import { emptyPool } from './nodes-alone.js';
+
+const setAsideHelp = "return it from the option setAside of the pool's program";
+
+const advice = adviceWith({
+  record: (help) => `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}`,
+  'give-up': (node) => `set ${node} aside as gone, with the option setAside of the pool's program`,
+  accept: (node) => `set ${node} aside as accepted, with the option setAside of the pool's program`,
+  'undo-set-aside': (node) => `remove ${node} from the option setAside of the pool's program`,
+});
+
+export interface LeasedSource extends LeasedPool {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
+  const { namespace, name, target, record, setAside, options } = source;
+  const { pods = [], budgets = [], volumes, replicas, shootInfo } = objects;
+  const nodes = source.nodes as readonly Node[];
+  const snapshot = { nodes, otherNodes: objects.nodes, pods, budgets, volumes, replicas, shootInfo, target, record, setAside };
+  const planWith = (policy: PoolPolicy, now: string) => planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
+  // What the nodes alone show is read as in a pool of Gardener's.
+  const labelled = nodes.map((node) => ({
+    ...node,
+    metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: name } },
+  }));
+  const [alone = emptyPool(name)] = nodePools({ nodes: labelled });
+  const refuse = (what: string, help: string): never => {
+    throw new Problem('NOT_SUPPORTED', { where: `pool ${name}`, detail: `a pool under runNodeRollout ${what}`, help });
+  };
+
+  function report(policy: PoolPolicy, now: string): PoolFigures {
+    const doubt = doubtAbout(source, objects.nodes);
+    const own = reportOfPlan(planWith(policy, now), doubt);
+    const [away, limit] = [alone.members.filter((each) => each.away).length, (ifGiven(policy) ?? source.policy).maxUnavailable ?? 1];
+    return {
+      ...{ report: { ...own, isComplete: own.isComplete && doubt === undefined }, doubt, target },
+      moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
+      ...{ total: own.nodes.length, away, limit, limitLines: [`limit: ${limit}; unavailable: ${away}`], cells: {} },
+    };
+  }
+
+  const drainTimeout = (policy: PoolPolicy): number => resolvePolicy(ifGiven(policy) ?? source.policy).drainTimeoutMilliseconds;
+  const pool: Pool = {
+    ...{ name, namespace, advice, isAuto: true, mayBeConducted: false, report },
+    members: () =>
+      nodes.map((node) => {
+        const state = decodeNode(node);
+        return { ...state, name: nameOf(node), pool, node, isAuto: true, target: state.marks.claim?.target, drainTimeout };
+      }),
+    unknowns: (call) => uncheckedPods(call, objects),
+    history(policy, now) {
+      const { total, report: figures } = report(policy, now);
+      return {
+        ...rolloutHistory(alone, { policy: ifGiven(policy) ?? source.policy, now }),
+        note: `${figures.updated} of ${total} up to date.`,
+      };
+    },
+    forecast: (_, given) => forecastPool({ ...snapshot, policy: source.policy, options }, given),
+    plan: (_, policy, now) => planWith(policy, now),
+    pause: () => refuse('cannot be paused', 'run kubectl inplace hold for its nodes, or stop its program'),
+    setAside: (node, _, { now }) =>
+      planWith({}, now).nodes.some((each) => each.node === node)
+        ? refuse(`cannot have ${node} set aside from outside`, setAsideHelp)
+        : { ok: false, error: { code: 'NODE_UNKNOWN', value: node, detail: 'the pool has no such node' } },
+  };
+  return pool;
+}
+
+function doubtAbout({ doubt, labels }: LeasedPool, nodes: readonly Node[]): Doubt | undefined {
+  if (doubt !== undefined) return { detail: doubt, help: 'check that its program is running, and upgrade it and kubectl inplace' };
+  const isGardeners = ({ metadata: { labels: has = {} } = {} }: Node): boolean =>
+    marks.pool in has && Object.entries(labels).every(([key, value]) => has[key] === value);
+  const left = nodes.filter(isGardeners).map(nameOf);
+  const help = 'choose labels that match only nodes without a Machine';
+  return left.length === 0 ? undefined : { detail: `Gardener updates ${listed(left)}, so the pool is never complete`, help };
+}

@@ -1,0 +1,124 @@
+// A pool of Gardener with its machines.
+import { durationMilliseconds, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import {
+  explain,
+  explainNodePool,
+  forecastPool,
+  type NamedPool,
+  type NodePoolReport,
+  nodePools,
+  planPool,
+  type PoolPolicy,
+  type PoolReport,
+  type PoolStatus,
+  recordHolder,
+  resolvePolicy,
+  rolloutHistory,
+  setAsideWrite,
+  viewPool,
+} from '@gardener-inplace/state-machine';
+import { advice } from '../../output/advice.js';
+import { limitLines } from '../../output/pool-report.js';
+import { withConfiguredTarget } from '../../output/versions.js';
+import { type ClusterObjects, conductorFacts, ifGiven } from '../find-pool.js';
+import type { Pool, PoolFigures } from '../pool.js';
+
+export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
+  const { namespace, name, snapshot } = source;
+  const view = viewPool(snapshot);
+  const facts = conductorFacts(objects, name);
+  const holder = recordHolder(snapshot.deployments);
+  const pool: Pool = {
+    ...{ name, namespace, advice, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
+    members: () =>
+      view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
+        if (node === undefined || state === undefined) return [];
+        const stated = durationMilliseconds(machine.spec.drainTimeout ?? '');
+        return {
+          ...{ name: nameOf(node), pool, node, phase, marks: state.marks, isAuto: deployment.isAuto, isUpdated },
+          target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
+          drainTimeout: (policy) => (stated.ok ? stated.value : resolvePolicy(policy).drainTimeoutMilliseconds),
+        };
+      }),
+    unknowns: () => [],
+    report: (policy, now) => reportOf(source, view.isAuto, objects, policy, now),
+    history: (policy, now) => rolloutHistory(source, { ...facts, policy: ifGiven(policy), now }),
+    forecast: (_, options) => forecastPool(source, { ...options, ...facts }),
+    plan: (_, policy, now) => ({
+      decisions: planPool(snapshot, policy, now),
+      leader: snapshot.leader,
+      nodes: explain(snapshot, policy, now).nodes,
+    }),
+    pause: () => ({
+      store: 'control',
+      resource: resources.machineDeployments,
+      // Once the holder of the record is paused, no new selection can be written.
+      objects: [...snapshot.deployments].sort((a, b) => Number(b === holder) - Number(a === holder)),
+    }),
+    setAside: (...request) => setAsideWrite(source, ...request),
+  };
+  return pool;
+}
+
+function reportOf(source: NamedPool, isAuto: boolean, objects: ClusterObjects, policy: PoolPolicy, now: string): PoolFigures {
+  const { name, snapshot } = source;
+  const facts = conductorFacts(objects, name);
+  const own = explain(snapshot, policy, now);
+  const isConducted = !isAuto && (ifGiven(policy) ?? facts.lease) !== undefined;
+  const nodePool = isConducted ? nodePools(objects).find((pool) => pool.name === name) : undefined;
+  const conducted = nodePool && explainNodePool(nodePool, { ...facts, policy: ifGiven(policy), now });
+  const report = withConfiguredTarget(conducted ? withConductor(own, conducted) : own, objects.configuredVersions?.get(name));
+  const { replicas, selected, down, maxUnavailable, surge } = report.budget;
+  // Gardener allows no limit in a manual pool.
+  const limit = isAuto ? maxUnavailable + surge : (conducted?.limit ?? '');
+  return {
+    moreData: (node) => (node === undefined && conducted?.limit !== undefined ? { conductorLimit: conducted.limit } : {}),
+    ...{ report, total: replicas, away: selected + down, limit },
+    limitLines: limitLines(report, isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit),
+    doubt:
+      report.unreadable.length === 0 ? undefined : { detail: 'some objects cannot be read', help: `see kubectl inplace explain ${name}` },
+    cells: { MACHINE: ({ machine }) => machine },
+    nodeLine: ({ machine, isUpdated }) => `machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`,
+  };
+}
+
+/** The controller only knows that a node of a manual pool has not been selected. The conductor knows why, and whether it is back. */
+function withConductor(report: PoolReport, conducted: NodePoolReport): PoolReport {
+  const byName = new Map(conducted.nodes.map((node) => [node.node, node]));
+  const nodes = report.nodes.map((node) => {
+    const { waitsFor = 'SELECTION', blocker = node.blocker } = byName.get(node.missingNode ?? node.node) ?? {};
+    const isKnownBetter = node.waitsFor === 'MANUAL' ? waitsFor !== 'SELECTION' : recordedReasons.includes(waitsFor);
+    return isKnownBetter ? { ...node, waitsFor, blocker } : node;
+  });
+  const shown = new Set(nodes.map((node) => node.missingNode ?? node.node));
+  const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));
+  const poolStatus = weightOf(report.poolStatus) > weightOf(conducted.poolStatus) ? report.poolStatus : conducted.poolStatus;
+  return {
+    ...report,
+    poolStatus,
+    updated: Math.min(report.updated, poolStatus.counts.updated),
+    failed: Math.max(report.failed, conducted.failed),
+    isComplete: poolStatus.state === 'done',
+    ...(conducted.checks && { checks: conducted.checks }),
+    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => recordedWarnings.includes(code))],
+    nodes: [...nodes, ...lost],
+  };
+}
+
+/** Each of the two programs has a record of its own. The status that is further from done is the pool's. */
+const weightOf = ({ state, needsPerson }: PoolStatus): number =>
+  ['done', 'held', 'waiting', 'rolling', 'stopped'].indexOf(needsPerson === undefined ? state : 'stopped');
+
+/** What only the conductor's Lease shows. */
+const recordedWarnings = ['SET_ASIDE', 'KEY_IGNORED', 'FITS_NO_WINDOW'];
+const recordedReasons = [
+  'NODE_WORSE',
+  'NODE_LOST',
+  'SET_ASIDE',
+  'SOAKING',
+  'CANARY_UNHEALTHY',
+  'PODS_NOT_READY',
+  'CHECK_PENDING',
+  'HOOK_DUE',
+];

@@ -1,0 +1,110 @@
+// What the commands know of a pool. Each file in kinds/ implements it for one kind, and only the loading asks which.
+import type { InPlacePool, MachineDeployment, Node, Result } from '@gardener-inplace/api';
+import type {
+  ConductorSnapshot,
+  Decision,
+  ForecastPoolOptions,
+  Leader,
+  NodeMarks,
+  NodeReport,
+  Phase,
+  PoolForecast,
+  PoolPolicy,
+  PoolReport,
+  SetAside,
+  Timeline,
+  Write,
+} from '@gardener-inplace/state-machine';
+import type { Call } from '../command-line/command.js';
+import type { Advice } from '../output/advice.js';
+
+/** Where a policy is an argument, an empty one means that the user gave none. What a kind cannot do throws a `Problem` that says why. */
+export interface Pool {
+  readonly name: string;
+  /** Of its machines or its Lease. Otherwise empty. */
+  readonly namespace: string;
+  /** Undefined if the objects do not show it. */
+  readonly isAuto: boolean | undefined;
+  /** Whether `roll` may keep a Lease for it. */
+  readonly mayBeConducted: boolean;
+  readonly advice: Advice;
+  members(): readonly PoolMember[];
+  /** Notes on what the command's answer has to do without. */
+  unknowns(call: Call): readonly string[];
+  report(policy: PoolPolicy, now: string): PoolFigures;
+  history(policy: PoolPolicy, now: string): Timeline;
+  forecast(call: Call, options: ForecastPoolOptions): PoolForecast;
+  /** Absent without the machines that it needs, like `pause`. */
+  plan?(call: Call, policy: PoolPolicy, now: string): PoolPlan;
+  pause?(): Pause;
+  setAside(
+    name: string,
+    decision: SetAside | undefined,
+    options: Pick<ConductorSnapshot, 'lease'> & { readonly now: string },
+  ): Result<Write | undefined>;
+}
+
+export interface PoolMember {
+  readonly name: string;
+  readonly pool: Pool;
+  readonly node: Node;
+  readonly phase: Phase;
+  readonly marks: NodeMarks;
+  readonly isAuto: boolean | undefined;
+  /** Undefined if only the phase shows it. */
+  readonly isUpdated?: boolean;
+  /** What a retry claims the node for. Undefined if Gardener's components drain it, which use no claims. */
+  readonly target: string | undefined;
+  /** In milliseconds. Undefined if it is unknown. */
+  drainTimeout(policy: PoolPolicy): number | undefined;
+}
+
+/** The state of a pool, with commands in its sentences. */
+export interface ReportedPool extends PoolFigures {
+  readonly namespace: string;
+  readonly pool: string;
+  readonly orchestration: 'Auto' | 'Manual' | 'Unknown';
+  readonly advice: Advice;
+}
+
+export interface PoolFigures {
+  readonly report: Pick<PoolReport, 'updated' | 'failed' | 'isComplete' | 'poolStatus' | 'versions' | 'checks' | 'warnings' | 'nodes'> &
+    Partial<Pick<PoolReport, 'leader' | 'next'>> & { readonly selection?: string | undefined; readonly isRolling?: boolean };
+  /** What JSON shows beside the report: of the pool, or of one of its nodes. */
+  moreData?(node?: string): object;
+  readonly total: number;
+  readonly away: number;
+  /** Empty if there is none. */
+  readonly limit: number | string;
+  /** The lines of `explain` about the limit. */
+  readonly limitLines: readonly string[];
+  /** Only for a pool that names its target itself. Its update need not change any version. */
+  readonly target?: string;
+  /** What the rules warn of. */
+  readonly remarks?: readonly string[];
+  /** Why the report may be out of date or incomplete. */
+  readonly doubt?: Doubt | undefined;
+  /** The cells of `-o wide` that only some pools have, and the line of `explain` that goes with them. */
+  readonly cells: Readonly<Partial<Record<'MACHINE' | 'AGENT', (node: NodeReport) => string>>>;
+  nodeLine?(node: NodeReport): string;
+}
+
+export interface Doubt {
+  readonly detail: string;
+  readonly help: string;
+  /** It ends as soon as a running program has seen the last change. */
+  readonly isStale?: boolean;
+}
+
+/** What a controller would do now. */
+export interface PoolPlan {
+  readonly decisions: readonly Decision[];
+  /** Who would carry them out. Undefined if unknown. */
+  readonly leader?: Leader | undefined;
+  readonly nodes: readonly NodeReport[];
+}
+
+/** The objects whose `spec.paused` pauses a pool, in the order of the writes. */
+export interface Pause extends Pick<Write, 'store' | 'resource'> {
+  readonly objects: readonly (MachineDeployment | InPlacePool)[];
+}

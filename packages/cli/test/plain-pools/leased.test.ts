@@ -1,0 +1,145 @@
+import { marks, type Node, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '@gardener-inplace/controller';
+import { createKubeClient } from '@gardener-inplace/kube-runtime';
+import { decodeNode, type NodeEvent, type NodesPlan, transitionNode } from '@gardener-inplace/state-machine';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import type { Landscape } from '../landscape/landscape.js';
+import { namespace } from '../landscape/pools.js';
+import { runCommand } from '../run-command.js';
+import { refuse, startPlainCluster } from './plain-cluster.js';
+
+const lease = { namespace, name: 'metal' };
+const metal = (name: string, labels = {}): Node => ({
+  kind: 'Node',
+  metadata: { name, labels: { pool: 'metal', ...labels } },
+  status: { conditions: [{ type: 'Ready', status: 'True' }] },
+});
+
+let landscape: Landscape;
+let client: Awaited<ReturnType<typeof createKubeClient>>;
+const run = (line: string) => landscape.inplaceWith({ now: () => new Date() }, ...line.split(' '));
+const phaseOf = (name: string): string => decodeNode(landscape.node(name)).phase;
+
+/** Runs the pool's program until the condition holds. */
+const roll = (isFinal: (plan: NodesPlan) => boolean, options: Partial<NodeRolloutOptions> = {}) =>
+  runNodeRollout({ client, labels: { pool: 'metal' }, lease, target: 'v2', isFinal, ...options }, new AbortController().signal);
+
+async function send(name: string, event: NodeEvent): Promise<void> {
+  const next = transitionNode(landscape.node(name), event, { now: new Date(), message: 'the disk is full' });
+  expect(next.ok && (await sendWrites(next.patches, client)).applied).toBe(true);
+}
+
+function changeLease(annotations: object, labels?: Record<string, string>): void {
+  const { metadata } = landscape.cluster.store.get(resources.leases, lease) as Node;
+  const changed = { ...metadata, annotations: { ...metadata?.annotations, ...annotations }, ...(labels && { labels }) };
+  landscape.cluster.store.put(resources.leases, { metadata: changed });
+}
+
+beforeEach(async () => {
+  landscape = await startPlainCluster([metal('m1'), metal('m2')]);
+  refuse(landscape, 'inplacepools', 404);
+  client = await createKubeClient({ server: { url: landscape.cluster.url }, userAgent: 'test' });
+});
+
+afterEach(async () => {
+  await client.close();
+  await landscape.stop();
+});
+
+describe('a pool under runNodeRollout with a failed node', () => {
+  const untilReady = (options = {}) => roll(({ decisions }) => decisions.length === 0 && phaseOf('m1') === 'Ready', options);
+  beforeEach(async () => {
+    await untilReady();
+    await send('m1', 'attempt-started');
+    await send('m1', 'update-failed');
+    await roll(({ decisions }) => decisions.length === 0);
+  }, 60_000);
+
+  it('is shown and steered, and the other commands say why they do not apply', async () => {
+    const cases = [
+      ['status', 0, 'the disk is full'],
+      ['explain m2', 0, 'its pool needs a person (FAILED): on m1, the disk is full'],
+      ['status --wait', 1, 'the pool needs a person (FAILED)'],
+      ['status -o html', 0, '0 of 2 up to date'],
+      ['explain metal', 0, 'next steps: a person has to act first'],
+      ['explain m1', 0, 'run kubectl inplace retry m1'],
+      ['plan', 0, 'Nothing to do right now.'],
+      ['simulate', 0, 'No node would be updated.'],
+      ['drain-check metal', 0, 'Checked 2 nodes.'],
+      ['select m2 --yes', 1, 'selects its nodes automatically'],
+      ['pause metal', 1, 'cannot be paused'],
+      ['set-aside m1 --because repair', 1, 'the option setAside'],
+      ['roll metal --yes', 1, 'a program rolls this pool'],
+      ['hold m2', 0, 'held'],
+      ['explain m2', 0, 'HELD: '],
+      ['release m2', 0, 'released'],
+      ['retry m1 --yes', 0, 'node/m1 retried'],
+      ['simulate', 0, 'the last node is back at'],
+    ] as const;
+    for (const [line, code, text] of cases) {
+      const { stdout, stderr, ...outcome } = await run(line);
+      expect([line, outcome.code, stdout + stderr]).toEqual([line, code, expect.stringContaining(text)]);
+    }
+    await untilReady();
+  }, 60_000);
+
+  it.each([
+    ['as its commands are printed', {}],
+    ['and the failure is removed too', { [marks.updateResult]: null }],
+  ])(
+    "is updated again after a retry by Gardener's manual, %s",
+    async (_, labels) => {
+      const value = { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate', message: 'Retrying failed in-place update' };
+      const body = [{ op: 'add', path: '/status/conditions/-', value }];
+      await client.patch(resources.nodes, { name: 'm1' }, { type: 'merge', body: { metadata: { labels } } });
+      await client.patch(resources.nodes, { name: 'm1' }, { type: 'json', body } as never, { subresource: 'status' });
+      await roll(({ decisions }) => decisions.length === 0);
+      expect([phaseOf('m1'), landscape.node('m1').status?.conditions?.length]).toEqual(['Ready', 2]);
+      // The request is used up, so a second failure stays.
+      await send('m1', 'attempt-started');
+      await send('m1', 'update-failed');
+      await roll(({ decisions }) => decisions.length === 0);
+      expect(phaseOf('m1')).toBe('Failed');
+    },
+    60_000,
+  );
+});
+
+describe('a pool that its program finds up to date', () => {
+  beforeEach(() => roll(({ isComplete }) => isComplete, { isUpdated: () => true }), 60_000);
+
+  const description = (more: object) => ({ [marks.nodesPool]: JSON.stringify({ labels: { pool: 'metal' }, target: 'v2', ...more }) });
+  const addNode = (node: Node): unknown => landscape.cluster.store.put(resources.nodes, node);
+  const refuseAllNamespaces = (): unknown =>
+    landscape.cluster.faults.add({ match: { resource: 'leases', verb: 'list' }, times: 1, effect: { type: 'error', code: 403 } });
+
+  it.each<[string, () => unknown, number, string]>([
+    ['nothing changes', () => undefined, 0, 'Complete'],
+    ["only the Lease's namespace may be listed", refuseAllNamespaces, 0, 'Complete'],
+    ['no Lease may be listed', () => refuse(landscape, 'leases', 403), 1, 'there is no pool to wait for'],
+    ['an earlier release wrote the Lease', () => changeLease({}, {}), 1, 'there is no pool to wait for'],
+    ['its description is damaged', () => changeLease({ [marks.nodesPool]: '{' }), 1, 'there is no pool to wait for'],
+    ['its policy is of a later release', () => changeLease(description({ policy: { later: 1 } })), 1, 'policy cannot be read'],
+    ['its record is damaged', () => changeLease({ 'inplace.gardener.cloud/nodes-record': '{' }), 1, "nodes-record of the pool's Lease"],
+    ['a node joins that the program has not seen', () => addNode(metal('m3')), 1, 'has not seen the last change of nodes'],
+    ["a node of Gardener's has its labels", () => addNode(metal('g1', { [marks.pool]: 'gpu' })), 1, 'Gardener updates g1'],
+  ])('status --wait if %s', async (_, change, code, text) => {
+    change();
+    const { stdout, stderr, ...outcome } = await run('status --wait --timeout 1ms');
+    expect([outcome.code, stdout + stderr]).toEqual([code, expect.stringContaining(text)]);
+  });
+
+  it('is read from files, and offered by completion', async () => {
+    const { stdout, stderr } = await runCommand(['status', '-o', 'name', '-f', '-'], { stdin: landscape.cluster.save() });
+    expect([stdout, stderr]).toEqual([
+      landscape.cluster.store
+        .list(resources.nodes)
+        .map((node) => `node/${nameOf(node)}\n`)
+        .join(''),
+      expect.not.stringContaining('MachineDeployment'),
+    ]);
+    const words = ['__complete', 'status', '--kubeconfig', landscape.kubeconfig, '--request-timeout', '1m', '--wait', ''];
+    expect((await runCommand(words)).stdout).toBe('metal\n:4\n');
+  });
+});
