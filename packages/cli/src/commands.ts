@@ -1,6 +1,5 @@
 import type { Command } from './command-line/command.js';
-import type { FlagName } from './command-line/flags.js';
-import { policyFlags } from './command-line/flags.js';
+import { type FlagName, policyFlags } from './command-line/flags.js';
 
 type Flags = readonly FlagName[];
 
@@ -67,9 +66,8 @@ export const commands: readonly Command[] = [
       'Target versions come from updated nodes or, until there is one, from the Secret of the node agents if you may read it. To work without a cluster, save it with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f; add inplacepools if you use them.',
     flags: [...pools, 'watch', 'wait', 'timeout'],
     switches: ['wait'],
-    flagHelp: { wait: 'wait until the pools are complete, or one needs a person' },
+    flagHelp: { wait: 'wait until the pools are complete; exit with 1 if one needs a person' },
     example: 'kubectl inplace status gpu -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
-    exitCodes: { 1: 'with --wait: a pool needs a person, its state is unknown, or the time is up' },
     load: () => import('./commands/status.js'),
   },
   {

@@ -48,7 +48,12 @@ export interface PoolForecast {
 }
 
 /** The arguments of `planNodes`. */
-type NodesPool = NodesSnapshot & { readonly policy: PoolPolicy; readonly options?: NodesOptions };
+interface NodesPool extends NodesSnapshot {
+  /** The pool's own policy. */
+  readonly policy: PoolPolicy;
+  /** Its gates and `isUpdated`. Default: none. */
+  readonly options?: NodesOptions;
+}
 
 /**
  * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`. Use it to
