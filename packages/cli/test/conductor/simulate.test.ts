@@ -33,9 +33,9 @@ it.each([
   expect((await shoot.run(`${command} -o html`, { now })).stdout).toContain(`Soak: Nov 30, 21:00:00 to Nov 30, ${end}`);
 });
 
-it('warns about a damaged Lease, and forecasts without it', async () => {
+it('warns about a damaged Lease, and forecasts that no node starts', async () => {
   const annotations = { 'inplace.gardener.cloud/conductor-record': '{' };
   shoot.cluster.store.put(resources.leases, { metadata: { namespace: 'kube-system', name: 'inplace-conductor-gpu', annotations } });
   const { stdout, stderr } = await shoot.run('simulate', { now });
-  expect(stderr + stdout).toMatch(/ignoring the conductor's Lease.*back at 2026-11-30T12:50/s);
+  expect(stderr + stdout).toMatch(/the conductor's Lease cannot be read.*No node would be updated/s);
 });
