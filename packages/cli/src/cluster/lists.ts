@@ -7,7 +7,7 @@ import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
 import { ifVisible } from './pool-facts.js';
 
-type Selection = Pick<ListOptions, 'namespace' | 'labelSelector' | 'fieldSelector' | 'resourceVersion'>;
+export type Selection = Pick<ListOptions, 'namespace' | 'labelSelector' | 'fieldSelector' | 'resourceVersion'>;
 
 /** Lists a resource, from the server or from a cache. The objects are trimmed. */
 export type Lister = <T extends KubeObject>(client: KubeClient, resource: Resource, selection?: Selection) => Promise<readonly T[]>;

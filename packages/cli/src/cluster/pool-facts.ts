@@ -1,6 +1,15 @@
 import { marks, resources, type Secret } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { isKubeError, type KubeObject, listAll, readReplicas, readServerVersion } from '@gardener-inplace/kube-runtime';
+import {
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  listAll,
+  type ListOptions,
+  readReplicas,
+  readServerVersion,
+  type Resource,
+} from '@gardener-inplace/kube-runtime';
 import {
   agentSecretOf,
   assignmentOf,
@@ -46,10 +55,13 @@ export async function readConductorLeases(
 }
 
 /** The Leases of pools under `runNodeRollout`. A user who may not list those of all namespaces may still see the one of `-n`. */
-export async function listPoolLeases({ target, namespace, options }: Cluster): Promise<readonly KubeObject[]> {
-  const list = (where?: string) =>
-    ifVisible(listAll(target, resources.leases, { ...options, namespace: where, labelSelector: marks.nodesPool }));
-  return ((await list()) ?? (namespace === undefined ? undefined : await list(namespace)))?.items ?? [];
+export async function listPoolLeases(
+  { target, namespace, options }: Cluster,
+  list = async (client: KubeClient, resource: Resource, selection: ListOptions) =>
+    (await listAll(client, resource, { ...options, ...selection })).items,
+): Promise<readonly KubeObject[]> {
+  const within = (where?: string) => ifVisible(list(target, resources.leases, { namespace: where, labelSelector: marks.nodesPool }));
+  return (await within()) ?? (namespace === undefined ? undefined : await within(namespace)) ?? [];
 }
 
 /** Adds what not every user may read: leaders, the maintenance window, the agents' configuration and the size of awaited workloads. */

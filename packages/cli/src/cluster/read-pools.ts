@@ -31,7 +31,7 @@ export const readPools = (cluster: Cluster, needed: NeededPods, names: readonly 
     if (cluster.control !== cluster.target) throw withoutMachines(refusal);
     const nodes = (await ifVisible(list<Node>(cluster.target, resources.nodes))) ?? [];
     const labels = new Set(nodes.flatMap(({ metadata }) => metadata?.labels?.[marks.pool] ?? []));
-    const ours = [...plain.items, ...(await leasesBeside(cluster, nodes))].map(nameOf);
+    const ours = [...plain.items, ...(await leasesBeside(cluster, list, nodes))].map(nameOf);
     const isPlain =
       ours.length > 0 || nodes.some(obeysInPlacePools) || (plain.refusal === undefined && nodes.length > 0 && labels.size === 0);
     if (!isPlain || names.some((name) => labels.has(name) && !ours.includes(name))) throw withoutMachines(refusal);
@@ -107,7 +107,7 @@ async function load(
   const { withMachines, nodesAlone } = poolsByKind(listed, deployments !== undefined);
   const [conductors, leases] = await Promise.all([
     readConductorLeases(cluster, [...withMachines, ...nodesAlone]),
-    leasesBeside(cluster, nodes),
+    leasesBeside(cluster, list, nodes),
   ]);
   const known = { ...listed, ...conductors, leases: [...conductors.leases, ...leases] };
   const source = podSource(cluster, list);
@@ -122,5 +122,5 @@ async function load(
 }
 
 /** `runNodeRollout` leaves Gardener's nodes alone, so a Shoot's cluster is spared the request. */
-const leasesBeside = async (cluster: Cluster, nodes: readonly Node[]) =>
-  nodes.length > 0 && nodes.every(({ metadata }) => metadata?.labels?.[marks.pool] !== undefined) ? [] : listPoolLeases(cluster);
+const leasesBeside = async (cluster: Cluster, list: Lister, nodes: readonly Node[]) =>
+  nodes.length > 0 && nodes.every(({ metadata }) => metadata?.labels?.[marks.pool] !== undefined) ? [] : listPoolLeases(cluster, list);

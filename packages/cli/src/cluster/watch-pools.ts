@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { slimmed } from '../pools/slim.js';
 import { withCluster } from './cluster.js';
-import type { Lister } from './lists.js';
+import type { Lister, Selection } from './lists.js';
 import { isHidden } from './pool-facts.js';
 import { listVisiblePools } from './read-pools.js';
 
@@ -53,13 +53,14 @@ export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
 function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, onFailure: (error: unknown) => void) {
   const ending = new AbortController();
   const running: Promise<void>[] = [];
-  const caches = new Map<Resource, Promise<{ list(): readonly KubeObject[] }>>();
+  const caches = new Map<string, Promise<{ list(): readonly KubeObject[] }>>();
 
-  async function start(client: KubeClient, resource: Resource, namespace: string | undefined) {
+  async function start(client: KubeClient, resource: Resource, { namespace, labelSelector }: Selection) {
     const failed = new AbortController();
     const until = AbortSignal.any([ending.signal, failed.signal, ...(signal ? [signal] : [])]);
     const informer = createInformer(client, resource, {
       namespace,
+      labelSelector,
       transform: (object) => slimmed(object, resource.kind),
       onFailure: (error): void => (informer.hasSynced() ? onFailure(error) : failed.abort(error)),
     });
@@ -67,13 +68,14 @@ function createCaches(signal: AbortSignal | undefined, onChange: () => unknown, 
     running.push(informer.start(until));
     if (await informer.synced) return informer;
     // A resource that the user cannot see is not asked for again.
-    if (!isHidden(until.reason)) caches.delete(resource);
+    if (!isHidden(until.reason)) caches.delete(`${resource.plural}/${namespace}`);
     throw until.reason;
   }
 
-  const list: Lister = async <T extends KubeObject>(client: KubeClient, resource: Resource, { namespace }: Parameters<Lister>[2] = {}) => {
-    const cache = caches.get(resource) ?? start(client, resource, namespace);
-    caches.set(resource, cache);
+  const list: Lister = async <T extends KubeObject>(client: KubeClient, resource: Resource, selection: Selection = {}) => {
+    const key = `${resource.plural}/${selection.namespace}`;
+    const cache = caches.get(key) ?? start(client, resource, selection);
+    caches.set(key, cache);
     return (await cache).list() as readonly T[];
   };
   const stop = async (): Promise<void> => {
