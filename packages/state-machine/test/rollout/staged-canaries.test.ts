@@ -1,8 +1,8 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { stagingOf, type StagingReport } from '../../src/index.js';
-import { AnyPool, drivers, job } from './closing-pools.js';
 import { first, planners, second } from './health/rollouts.js';
+import { drivers, job, poolWith } from './jobs.js';
 
 const reporting = (state: StagingReport['state'], os: StagingReport['os']) => ({
   metadata: { annotations: { [marks.staging]: JSON.stringify({ state, checksum: 'new', os }) } },
@@ -12,16 +12,16 @@ const canary = { canary: 1, soak: '1h' };
 
 describe.each(drivers)('with the driver for %s', (driver) => {
   it('the zone of a canary that has staged the operating system goes first', () => {
-    const pool = new AnyPool(driver, 2, [], { ...canary, order: 'zone-by-zone' });
-    pool.patch(1, inZone('a')).patch(1, reporting('waiting', 'wanted'));
-    pool.patch(2, inZone('b')).patch(2, reporting('staged', 'begun'));
-    expect(pool.after(0)).toBe('away 2');
+    const pool = poolWith(driver, 2, [], { ...canary, order: 'zone-by-zone' });
+    pool.change(first, inZone('a')).change(first, reporting('waiting', 'wanted'));
+    pool.change(second, inZone('b')).change(second, reporting('staged', 'begun'));
+    expect(pool.stateAfter(0)).toBe('away 2');
   });
 
   it('the node that is asked while the window is closed is the one whose turn comes first', () => {
-    const pool = new AnyPool(driver, 2, [job(1)], { ...canary, window: { start: '20:00', end: '23:00' } });
-    pool.patch(1, reporting('waiting', 'wanted')).patch(2, reporting('waiting', 'wanted')).after(0);
-    expect(pool.nodes().map((node) => stagingOf(node).request !== undefined)).toEqual([false, true]);
+    const pool = poolWith(driver, 2, [job(1)], { ...canary, window: { start: '20:00', end: '23:00' } });
+    pool.change(first, reporting('waiting', 'wanted')).change(second, reporting('waiting', 'wanted')).stateAfter(0);
+    expect(pool.nodes.map((node) => stagingOf(node).request !== undefined)).toEqual([false, true]);
   });
 });
 

@@ -7,6 +7,7 @@ import { page } from './markdown.js';
 import { type Generated, type Output, root } from './output.js';
 import { chart } from './pages/chart.js';
 import { configuration } from './pages/configuration.js';
+import { kindsOfPool } from './pages/kinds.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
 import { referenceOf } from './reference/reference.js';
@@ -31,4 +32,14 @@ function support(): Generated {
 /** The lists of CI are plain JavaScript in scripts/, which has to run before anything is compiled. */
 const suites = (): Promise<{ readonly outputs: readonly Output[] }> => import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
 
-export const generators = { reference, commands, configuration, rules, 'state machine': stateMachine, support, suites, chart };
+export const generators = {
+  reference,
+  commands,
+  configuration,
+  rules,
+  'state machine': stateMachine,
+  'kinds of pool': kindsOfPool,
+  support,
+  suites,
+  chart,
+};

@@ -178,7 +178,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
 
 it.each(['{"node-01":{"as":"repiar"}}', '{"node-01":{"as":"rep'])('a node stays set aside if its entry is damaged: %s', (text) => {
   const pool = new Conducted();
-  pool.lease = { metadata: { annotations: { 'inplace.gardener.cloud/set-aside': text } } };
+  pool.lease = { metadata: { resourceVersion: '1', annotations: { 'inplace.gardener.cloud/set-aside': text } } };
   expect([pool.after(0), pool.started, pool.said()]).toEqual([1, [second], expect.stringContaining('its entry is damaged')]);
 });
 

@@ -1,9 +1,8 @@
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import {
-  type Blocker,
   blockerCodes,
   explain,
   explainNodePool,
@@ -14,7 +13,7 @@ import {
   type PoolPolicy,
   type PoolSnapshot,
 } from '../../src/index.js';
-import { budget, candidate, controlPlane, mirrorPod, pod, selected } from '../support/builders.js';
+import { budget, candidate, controlPlane, pod, selected } from '../support/builders.js';
 import { explainers, labelledPool, objectsOf } from '../support/explainers.js';
 import { drive } from '../support/pool-driver.js';
 
@@ -122,70 +121,6 @@ describe('under every driver', () => {
       { numRuns: 60 },
     );
   });
-
-  /** Whether the first and only node of a pool gets a slot, under each driver. */
-  function selections(patch: object): readonly boolean[] {
-    const start = labelledPool({ nodes: 1 });
-    const pool = { ...start, nodes: start.nodes.map((node) => patched(node, asCandidate, patch)) };
-    const driver = drive(pool);
-    driver.settle();
-    const { planConductor: conducted, planNodes: plain } = resultsOf(pool, {});
-    return [
-      driver.selected().length > 0,
-      conducted.writes.some(({ purpose }) => purpose === 'select'),
-      plain.decisions.some(({ kind }) => kind === 'select'),
-    ];
-  }
-
-  it.each<[string, object, boolean]>([
-    ['nothing removes', {}, true],
-    ['the cluster autoscaler removes', tainted('ToBeDeletedByClusterAutoscaler'), false],
-    ['Karpenter removes', tainted('karpenter.sh/disrupted'), false],
-    ['an older Karpenter removes', tainted('karpenter.sh/disruption'), false],
-    ['is being deleted', { metadata: { deletionTimestamp: now } }, false],
-    ['has the condition Terminating', { status: { conditions: [ready, { type: 'Terminating', status: 'True' }] } }, false],
-  ])('a node that %s is selected or skipped alike', (_, patch, isSelected) => {
-    expect(selections(patch)).toEqual([isSelected, isSelected, isSelected]);
-  });
-
-  const etcd = [mirrorPod('etcd', 'node-01'), mirrorPod('etcd', 'node-02')];
-  const waits = (cause: string) => `control plane node other ${cause}`;
-  it.each<[string, object, readonly Pod[], string | undefined]>([
-    ['is healthy, and there are no mirror pods', {}, [], undefined],
-    ['is healthy with its mirror pods', {}, [...etcd, mirrorPod('etcd', 'other')], undefined],
-    ['has another mirror pod that is not ready', {}, [mirrorPod('kube-vip', 'other', 'False')], undefined],
-    ['is not ready', { status: { conditions: [] } }, [], waits('is not ready')],
-    ['is cordoned', { spec: { unschedulable: true } }, [], waits('is cordoned')],
-    ['is being deleted', { metadata: { deletionTimestamp: now } }, [], waits('is being removed')],
-    ['is being updated', inStep('ReadyForUpdate'), [], waits('is being updated')],
-    ['is selected', { metadata: { labels: selected } }, [], waits('goes first')],
-    ['lacks its etcd', {}, etcd, waits('has no etcd pod, unlike other control plane nodes')],
-    [
-      'has no ready API server',
-      {},
-      [mirrorPod('kube-apiserver', 'node-01'), mirrorPod('kube-apiserver', 'other', 'False')],
-      waits('has the pod kube-system/kube-apiserver-other, which is not ready'),
-    ],
-  ])('one control plane node starts, or none, if that of another pool %s', (_, patch, pods, cause) => {
-    const start = labelledPool({ nodes: 3, maxUnavailable: 3 });
-    const role = { metadata: { labels: controlPlane } };
-    const nodes = start.nodes.map((node, index) => patched(node, asCandidate, index < 2 ? role : {}));
-    const otherNodes = [patched({ metadata: { name: 'other' }, status: { conditions: [ready] } } as Node, role, patch)];
-    const driver = drive({ ...start, nodes, pods, otherNodes });
-    driver.settle();
-    const policy = { maxUnavailable: 3 };
-    const conducted = planConductor({ nodes: [...nodes, ...otherNodes], pods, budgets: [], pool: 'gpu', lease: undefined }, policy, now);
-    const plain = planNodes({ nodes, otherNodes, pods, budgets: [], target: 'v2', record: undefined }, policy, now);
-    const started = cause === undefined ? ['node-01', 'node-03'] : ['node-03'];
-    expect([
-      driver.selected(),
-      conducted.writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name),
-      Object.keys(JSON.parse(plain.record).selected),
-    ]).toEqual([started, started, started]);
-    const reports = [explain(driver.world.snapshot(), {}, driver.now()), conducted, plain];
-    const causes = ['is being updated', 'goes first', 'goes first'].map((state) => cause ?? `control plane node node-01 ${state}`);
-    expect(reports.map((report) => report.nodes[1]?.blocker?.cause)).toEqual(causes);
-  });
 });
 
 describe('text of any length that a node writes stays out of the records', () => {
@@ -227,53 +162,3 @@ describe('text of any length that a node writes stays out of the records', () =>
     expect(Math.max(...sizes)).toBeLessThan(10_000);
   });
 });
-
-describe.each<[string, (nodes: readonly object[], aside: readonly string[]) => Blocker | undefined]>([
-  [
-    'explain',
-    (patches, aside) => {
-      const entries = JSON.stringify(Object.fromEntries(aside.map((name) => [name, { as: 'repair', at: now }])));
-      const driver = drive(poolOfThree(patches));
-      driver.patchDeployment(annotated({ 'inplace.gardener.cloud/set-aside': entries }));
-      driver.settle();
-      return explainers.explain(driver.world.snapshot(), {}, driver.now())['node-03'];
-    },
-  ],
-  [
-    'planNodes',
-    (patches, aside) => {
-      const setAside = Object.fromEntries(aside.map((name) => [name, { as: 'repair' as const }]));
-      return planNodes({ ...objectsOf(poolOfThree(patches)), target: 'v2', record: undefined, setAside }, {}, now).blocker;
-    },
-  ],
-  [
-    'planConductor',
-    (patches, aside) => {
-      const entries = JSON.stringify(Object.fromEntries(aside.map((name) => [name, { as: 'repair', at: now }])));
-      const lease = annotated({ 'inplace.gardener.cloud/set-aside': entries });
-      return planConductor({ ...objectsOf(poolOfThree(patches)), pool: 'gpu', lease }, {}, now).blocker;
-    },
-  ],
-])('a limit that is used up, in %s,', (driver, blockerWith) => {
-  const down = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
-  const failed = patched(inStep('UpdateFailed') as Node, { metadata: { labels: { [marks.updateResult]: 'failed' } } });
-
-  it.each([
-    ['is down', down],
-    ['has failed', failed],
-  ])('is not blamed on a node that %s and is set aside', (_, state) => {
-    expect(blockerWith([state, down], ['node-01'])?.cause).toBe('the limit of 1 is used up by node-02 (not ready)');
-  });
-
-  it('asks for a retry if a failed node holds it, because waiting frees no slot', () => {
-    expect(blockerWith([failed], [])).toMatchObject({
-      code: driver === 'planConductor' ? 'NODES_FAILED' : 'NO_FREE_SLOT',
-      action: { type: 'retry' },
-    });
-  });
-});
-
-function poolOfThree(patches: readonly object[]): PoolSnapshot {
-  const pool = labelledPool({ nodes: 3 });
-  return { ...pool, nodes: pool.nodes.map((node, index) => patched(node, asCandidate, patches[index] ?? {})) };
-}

@@ -1,0 +1,180 @@
+import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
+import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
+import * as library from '../../src/index.js';
+import type { Call, PoolPolicy, PoolSnapshot, SetAside, Write } from '../../src/index.js';
+import { poolBeforeUpdate } from '../support/pool-builder.js';
+import { type Control, type Report, Rollout } from './world.js';
+
+/** Machines under `planPool`. */
+export class Controlled extends Rollout {
+  constructor(policy?: PoolPolicy, size = 4, zones = 1) {
+    super(policy, size);
+    const { deployments, machineSets, machines } = poolBeforeUpdate({ nodes: size, zones });
+    this.control = { deployments, machineSets, machines };
+  }
+
+  /** With the pods as the controller caches them. */
+  snapshot(): PoolSnapshot {
+    const { nodes, otherNodes, replicas, budgets, answers, blockers } = this;
+    const isHere = ({ spec }: Pod): boolean => nodes.some((node) => nameOf(node) === spec?.nodeName);
+    const all = this.pods.map(library.trimPod);
+    const [pods, otherPods] = [all.filter(isHere), all.filter((pod) => !isHere(pod))];
+    return { ...this.control, nodes, otherNodes, budgets, pods, otherPods, replicas, answers, blockers };
+  }
+
+  calls(): readonly Call[] {
+    return library.dueCalls(this.snapshot(), this.policy, this.time());
+  }
+
+  report(): Report {
+    return library.explain(this.snapshot(), this.policy, this.time());
+  }
+
+  /** A new machine has joined in its place by the next plan. */
+  override remove(name: string): this {
+    this.removeMachine(name).after(0);
+    const created = this.control.machines.find(({ metadata }) => metadata?.labels?.['node'] === undefined);
+    const joined = mergePatch(created, { metadata: { labels: { node: `new-${name}` } } }) as NonNullable<typeof created>;
+    this.control = { ...this.control, machines: this.control.machines.map((each) => (each === created ? joined : each)) };
+    this.updated.add(`new-${name}`);
+    return this.register(`new-${name}`);
+  }
+
+  override scaleDown(name: string): this {
+    return this.removeMachine(name).patchDeployments({ spec: { replicas: this.nodes.length } });
+  }
+
+  /** @param only a deployment that catches up with the others */
+  override newVersion(only?: number): this {
+    if (only === undefined) super.newVersion();
+    return this.patchDeployments({ spec: { template: { spec: { class: { name: `metal-v${this.version}` } } } } }, only);
+  }
+
+  override pause(paused: boolean): this {
+    return this.patchDeployments({ spec: { paused } });
+  }
+
+  patchDeployments(patch: object, only?: number): this {
+    const deployments = this.control.deployments.map((each, index) => ((only ?? index) === index ? mergePatch(each, patch) : each));
+    this.control = { ...this.control, deployments: deployments as Control['deployments'] };
+    return this;
+  }
+
+  setAside(name: string, decision: SetAside | undefined): string | undefined {
+    const pool = { namespace: 'shoot', name: 'gpu', snapshot: this.snapshot() };
+    return this.decide(library.setAsideWrite(pool, name, decision, { now: this.time() }));
+  }
+
+  record(): string {
+    return this.control.deployments[0]?.metadata?.annotations?.[marks.poolRecord] ?? '';
+  }
+
+  setRecord(text: string | undefined): this {
+    return this.patchDeployments({ metadata: { annotations: { [marks.poolRecord]: text ?? null } } }, 0);
+  }
+
+  protected reconcile(): boolean {
+    return this.send(...library.planPool(this.snapshot(), this.policy, this.time()).map(({ writes }) => writes));
+  }
+
+  private removeMachine(name: string): this {
+    this.control = { ...this.control, machines: this.control.machines.filter(({ metadata }) => metadata?.labels?.['node'] !== name) };
+    return this.removeNode(name);
+  }
+}
+
+const conductorRecord = 'inplace.gardener.cloud/conductor-record';
+
+/** A manual pool under `planConductor`. This class also plays machine-controller-manager, which drains and releases the nodes. */
+export class Conducted extends Rollout {
+  lease: { readonly metadata?: ObjectMeta } | undefined;
+
+  constructor(policy?: PoolPolicy, size?: number) {
+    super(policy, size);
+    this.newVersion();
+  }
+
+  snapshot() {
+    const { lease, pods, budgets, replicas, isAfterGap, answers } = this;
+    return { pool: 'gpu', lease, nodes: [...this.nodes, ...this.otherNodes], pods, budgets, replicas, isAfterGap, answers };
+  }
+
+  plan() {
+    return library.planConductor(this.snapshot(), this.policy, this.time());
+  }
+
+  calls(): readonly Call[] {
+    return this.plan().calls ?? [];
+  }
+
+  report(): Report {
+    const { lease, replicas, policy } = this;
+    const report = library.explainNodePool(this.pool(), { lease, replicas, policy, now: this.time() });
+    if (report.isComplete !== (this.plan().state === 'done')) throw new Error('explain and the plan disagree');
+    return report;
+  }
+
+  override drained(): readonly string[] {
+    return this.nodes.filter((node) => library.decodeNode(node).phase === 'Draining').map(nameOf);
+  }
+
+  override retry(name: string): this {
+    return this.event(name, 'drain-requested');
+  }
+
+  override newVersion(): this {
+    for (const node of this.nodes) this.mark(nameOf(node), 'CandidateForUpdate', { [marks.candidate]: 'true' });
+    return super.newVersion();
+  }
+
+  setAside(name: string, decision: SetAside | undefined): string | undefined {
+    return this.decide(library.setAsideWrite(this.pool(), name, decision, { lease: this.lease, now: this.time() }));
+  }
+
+  record(): string {
+    return this.lease?.metadata?.annotations?.[conductorRecord] ?? '';
+  }
+
+  setRecord(text: string | undefined): this {
+    this.lease = mergePatch(this.lease, { metadata: { annotations: { [conductorRecord]: text ?? null } } }) as typeof this.lease;
+    return this;
+  }
+
+  protected reconcile(): boolean {
+    const hasWritten = this.send(this.plan().writes);
+    const selected = this.nodes.filter((node) => library.decodeNode(node).phase === 'Selected').map(nameOf);
+    for (const name of selected) this.mark(name, 'SelectedForUpdate', {}, { unschedulable: true });
+    return hasWritten || selected.length > 0;
+  }
+
+  protected override store(write: Write): boolean | undefined {
+    if (write.resource.kind !== 'Lease' || !('body' in write)) return undefined;
+    const version = this.lease?.metadata?.resourceVersion;
+    if ((write.body as NonNullable<typeof this.lease>).metadata?.resourceVersion !== version) return false;
+    const metadata = { resourceVersion: String(Number(version ?? 0) + 1) };
+    this.lease = mergePatch(mergePatch(this.lease, write.body), { metadata }) as typeof this.lease;
+    return true;
+  }
+
+  protected override isStarted({ metadata }: Node): boolean {
+    return metadata?.labels?.[marks.selected] !== undefined;
+  }
+
+  protected override end(name: string, result: 'successful' | 'failed'): this {
+    if (result === 'failed') return this.mark(name, 'UpdateFailed', { [marks.updateResult]: result });
+    this.pods = this.pods.filter((pod) => pod.spec?.nodeName !== name || library.staysBecause(pod) !== undefined);
+    const labels = { [marks.candidate]: null, [marks.selected]: null, [marks.updateResult]: null };
+    return this.mark(name, 'UpdateSuccessful', labels, { unschedulable: null });
+  }
+
+  private pool() {
+    const { nodes, pods, budgets } = this.snapshot();
+    const cluster = { nodes, pods, budgets };
+    return library.nodePools(cluster).find(({ name }) => name === 'gpu') ?? { name: 'gpu', members: [], isRolling: false, cluster };
+  }
+
+  private mark(name: string, reason: string, labels: object, spec: object = {}): this {
+    const conditions = [{ type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: this.time() }];
+    return this.change(name, { metadata: { labels }, spec, status: { conditions } });
+  }
+}

@@ -1,0 +1,142 @@
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
+import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
+import * as library from '../../src/index.js';
+import type { Call, InPlacePoolSnapshot, NodesSnapshot, SetAside, Write } from '../../src/index.js';
+import { type Report, Rollout } from './world.js';
+
+const isMember = ({ metadata }: Node): boolean => metadata?.labels?.['pool'] === 'gpu';
+
+/** No InPlacePool takes a node that has Gardener's label. */
+abstract class WithoutGardener extends Rollout {
+  override labels(pool = 'gpu') {
+    return { pool };
+  }
+
+  protected refusals() {
+    return Object.fromEntries(Object.entries(this.blockers).map(([name, cause]) => [name, { code: 'BLOCKED', cause }]));
+  }
+}
+
+/** Nodes without Machines under `planNodes`, with a caller that stores the record and what is set aside. */
+export class Plain extends WithoutGardener {
+  private stored: string | undefined;
+  private readonly aside = new Map<string, SetAside>();
+
+  snapshot(): NodesSnapshot {
+    const { pods, budgets, replicas, answers } = this;
+    const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes] };
+    const stored = { target: `v${this.version}`, record: this.stored, setAside: Object.fromEntries(this.aside) };
+    return { ...nodes, ...stored, pods, budgets, replicas, answers };
+  }
+
+  plan() {
+    const gates = [(node: Node) => this.refusals()[nameOf(node)]];
+    return library.planNodes(this.snapshot(), this.policy, this.time(), { gates });
+  }
+
+  calls(): readonly Call[] {
+    return this.plan().calls ?? [];
+  }
+
+  report(): Report {
+    const { isComplete, nodes, warnings } = this.plan();
+    return { isComplete, nodes, warnings, failed: nodes.filter(({ phase }) => phase === 'Failed').length };
+  }
+
+  setAside(name: string, decision: SetAside | undefined): undefined {
+    if (decision === undefined) this.aside.delete(name);
+    else this.aside.set(name, decision);
+  }
+
+  record(): string {
+    return this.stored ?? '';
+  }
+
+  setRecord(text: string | undefined): this {
+    this.stored = text;
+    return this;
+  }
+
+  protected reconcile(): boolean {
+    const [before, { record, decisions }] = [this.stored, this.plan()];
+    return this.setRecord(record).send(...decisions.map(({ writes }) => writes)) || record !== before;
+  }
+}
+
+/** An InPlacePool under `planInPlacePool`, with agents that report whether their hosts are up to date. */
+export class InPlace extends WithoutGardener {
+  protected override readonly vocabulary = 'gep';
+  private object: InPlacePool = {
+    metadata: { name: 'gpu', generation: 1 },
+    spec: { nodeSelector: { matchLabels: this.labels() }, upToDate: ['ask'], apply: ['update'] },
+  };
+
+  snapshot(): InPlacePoolSnapshot {
+    const { pods, budgets, replicas, answers } = this;
+    const pool = { ...this.object, spec: { ...this.object.spec, target: `v${this.version}`, policy: this.policy } } as InPlacePool;
+    const review = { errors: [], refusals: this.refusals() };
+    return { pool, pools: [pool], nodes: [...this.nodes, ...this.otherNodes], pods, budgets, replicas, answers, review };
+  }
+
+  plan() {
+    return library.planInPlacePool(this.snapshot(), this.time());
+  }
+
+  calls(): readonly Call[] {
+    return this.plan().calls ?? [];
+  }
+
+  report(): Report {
+    const { isComplete, nodes, warnings, status } = this.plan();
+    return { isComplete, nodes, warnings, failed: status.failedNodes ?? 0 };
+  }
+
+  override newVersion(): this {
+    return super.newVersion().patchPool({ metadata: { generation: this.version } });
+  }
+
+  override pause(paused: boolean): this {
+    return this.patchPool({ spec: { paused } });
+  }
+
+  patchPool(patch: object): this {
+    this.object = mergePatch(this.object, patch) as InPlacePool;
+    return this;
+  }
+
+  setAside(name: string, decision: SetAside | undefined): string | undefined {
+    return this.decide(library.setAsideWrite(this.snapshot(), name, decision, { now: this.time() }));
+  }
+
+  record(): string {
+    return this.object.status?.record ?? '';
+  }
+
+  setRecord(text: string | undefined): this {
+    return this.patchPool({ status: { record: text ?? null } });
+  }
+
+  protected reconcile(): boolean {
+    this.renewReports();
+    const [before, { status, decisions }] = [JSON.stringify(this.object.status), this.plan()];
+    this.object = { ...this.object, status };
+    return this.send(...decisions.map(({ writes }) => writes)) || JSON.stringify(status) !== before;
+  }
+
+  protected override store(write: Write): boolean | undefined {
+    return write.resource.kind === 'InPlacePool' && 'body' in write ? Boolean(this.patchPool(write.body)) : undefined;
+  }
+
+  private renewReports(): void {
+    const { pools } = this.snapshot();
+    for (const node of this.nodes.filter((each) => !this.silent.has(nameOf(each)))) {
+      const [{ revision }, last] = [library.assignmentOf(node, pools), library.hostReportOf(node)];
+      const state = this.updated.has(nameOf(node)) ? 'up-to-date' : 'outdated';
+      if (revision === undefined || (last?.revision === revision && last.state === state && last.at > this.time(this.minute - 360)))
+        continue;
+      this.change(nameOf(node), {
+        metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: this.time() }) } },
+      });
+    }
+  }
+}

@@ -1,0 +1,221 @@
+// Which nodes start, and when. It is 12:00.
+import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
+import { holdPatch } from '../../src/index.js';
+import { controlPlane, mirrorPod, selected } from '../support/builders.js';
+import { changes, inTurn, minutesPass, nothing, type Story } from './story.js';
+import { first, notReady, podOf, ready, type Rollout, second, third } from './world.js';
+
+export const isReady = { status: { conditions: [ready] } };
+const cordon = (unschedulable: boolean) => ({ spec: { unschedulable } });
+const taint = (key: string) => ({ spec: { taints: [{ key, effect: 'NoSchedule' }] } });
+const inZone = (zone: string) => ({ metadata: { labels: { [marks.zone]: zone } } });
+const asControlPlane = { metadata: { labels: controlPlane } };
+
+export const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
+  const pod = podOf('ReplicaSet', 'trainer', first);
+  return (pool: Rollout) =>
+    (pool.pods = [{ ...pod, metadata: { ...pod.metadata, annotations: { [mark]: 'true' } }, spec: { ...pod.spec, ...spec } }]);
+};
+
+/** Of two replicas, one is on the first node, and one must stay. */
+export const healthyReplicas = (currentHealthy: number) => (pool: Rollout) => {
+  const status = { observedGeneration: 1, expectedPods: 2, desiredHealthy: 1, currentHealthy, disruptionsAllowed: currentHealthy - 1 };
+  const budget: PodDisruptionBudget = { metadata: { namespace: 'apps', name: 'web', generation: 1 }, spec: { selector: {} }, status };
+  [pool.pods, pool.budgets] = [[podOf('ReplicaSet', 'web', first)], [budget]];
+};
+
+/** The control plane node of another pool, and the static pods of all. */
+const peer =
+  (patch: object, pods: readonly Pod[] = []) =>
+  (pool: Rollout) => {
+    const node = mergePatch({ metadata: { name: 'cp', labels: controlPlane }, ...isReady }, patch) as Node;
+    [pool.otherNodes, pool.pods] = [[node], pods];
+  };
+
+const updating = { conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] };
+const peerTroubles: readonly (readonly [string, object, (readonly Pod[])?])[] = [
+  ['is not ready', notReady],
+  ['is cordoned', cordon(true)],
+  ['is being removed', { metadata: { deletionTimestamp: '2026-11-30T11:00:00Z' } }],
+  ['is being updated', { metadata: { labels: selected }, ...cordon(true), status: updating }],
+  ['has no etcd pod, unlike other control plane nodes', {}, [mirrorPod('etcd', first)]],
+  ['has the pod kube-system/kube-apiserver-cp, which is not ready', {}, [mirrorPod('kube-apiserver', 'cp', 'False')]],
+];
+
+const removals = {
+  'the cluster autoscaler removes': taint('ToBeDeletedByClusterAutoscaler'),
+  'Karpenter removes': taint('karpenter.sh/disrupted'),
+  'an older Karpenter removes': taint('karpenter.sh/disruption'),
+  'is being deleted': { metadata: { deletionTimestamp: '2026-11-30T11:00:00Z' } },
+  'has the condition Terminating': { status: { conditions: [{ type: 'Terminating', status: 'True' }] } },
+};
+
+export const starts: readonly Story[] = [
+  { title: 'a good version reaches every node, one at a time', steps: [[nothing, '1 2 3 → complete']] },
+  {
+    title: 'so does the next version',
+    size: 2,
+    steps: [
+      [nothing, '1 2 → complete'],
+      [(pool) => pool.newVersion(), '1 2 → complete'],
+    ],
+  },
+  {
+    title: 'no more nodes are away than the limit allows',
+    policy: { maxUnavailable: 2, manualMaximumParallel: 3 },
+    size: 4,
+    steps: [[nothing, '1+2 3+4 → complete', { limit: '1+2+3 4 → complete' }]],
+  },
+  {
+    title: 'a pause lets a running update end, and starts no other',
+    notFor: 'pause',
+    steps: [
+      [inTurn(minutesPass(0), (pool) => pool.pause(true)), '1 → 2 PAUSED'],
+      [minutesPass(600), '→ 2 PAUSED'],
+      [(pool) => pool.pause(false), '2 3 → complete'],
+    ],
+  },
+  {
+    title: 'a held node waits until it is released',
+    steps: [
+      [changes(first, holdPatch({ reason: 'exam' })), '2 3 → 1 HELD'],
+      [minutesPass(600), '→ 1 HELD'],
+      [changes(first, holdPatch(undefined)), '1 → complete'],
+    ],
+  },
+  {
+    title: 'a hold with an end ends by itself',
+    steps: [
+      [changes(first, holdPatch({ until: '2026-11-30T13:00:00Z' })), '2 3 → 1 HELD'],
+      [minutesPass(40), '1 → complete'],
+    ],
+  },
+  {
+    title: 'nodes start only if they will be back before the window closes',
+    policy: { window: { start: '22:00', end: '22:25' } },
+    steps: [
+      [nothing, '→ 1 WINDOW_CLOSED', { schedule: '1 2 3 → complete' }],
+      [minutesPass(599), '→ 1 WINDOW_CLOSED', { schedule: '→ complete' }],
+      [minutesPass(1), '1 2 → 3 WINDOW_CLOSED', { schedule: '→ complete' }],
+      [minutesPass(24 * 60 - 20), '3 → complete', { schedule: '→ complete' }],
+    ],
+  },
+  {
+    title: 'the others wait until the canary has soaked',
+    policy: { maxUnavailable: 2, canary: 1, soak: '2h' },
+    steps: [
+      [nothing, '1 → 2 SOAKING', { schedule: '1+2 3 → complete' }],
+      [minutesPass(119), '→ 2 SOAKING', { schedule: '→ complete' }],
+      [minutesPass(1), '2+3 → complete', { schedule: '→ complete' }],
+    ],
+  },
+  {
+    title: 'a pause lies between two waves',
+    policy: { maxUnavailable: 2, pauseBetweenWaves: '2h' },
+    steps: [
+      [nothing, '1+2 → 3 PAUSE_BETWEEN_WAVES', { schedule: '1+2 3 → complete' }],
+      [minutesPass(119), '→ 3 PAUSE_BETWEEN_WAVES', { schedule: '→ complete' }],
+      [minutesPass(1), '3 → complete', { schedule: '→ complete' }],
+    ],
+  },
+  {
+    title: 'nodes start in the order of the policy',
+    policy: { order: 'zone-by-zone' },
+    steps: [[changes(third, inZone('a')), '3 1 2 → complete', { schedule: '1 2 3 → complete' }]],
+  },
+  {
+    title: 'a node that someone else cordoned uses a slot, and is not started',
+    policy: { maxUnavailable: 2 },
+    steps: [
+      [changes(first, cordon(true)), '2 3 → 1 FOREIGN_CORDON', { codes: '2 3 → 1 OUT_OF_SERVICE', outOfService: '1+2 3 → complete' }],
+      [changes(first, cordon(false)), '1 → complete', { outOfService: '→ complete' }],
+    ],
+  },
+  {
+    title: 'a node that is not ready uses the only slot',
+    steps: [
+      [changes(third, notReady), '→ 1 NO_FREE_SLOT', { limit: '1 2 3 → 3 NODE_UNREACHABLE' }],
+      [changes(third, isReady), '1 2 3 → complete', { limit: '→ complete' }],
+    ],
+  },
+  ...Object.entries(removals).map(([removal, patch]): Story => ({
+    title: `a node that ${removal} is not started`,
+    policy: { maxUnavailable: 2 },
+    size: 2,
+    steps: [
+      [
+        changes(first, patch),
+        '2 → 1 SCALED_DOWN',
+        { codes: `2 → 1 ${removal === 'is being deleted' ? 'OUT_OF_SERVICE' : 'MANAGED_ELSEWHERE'}` },
+      ],
+      [(pool) => pool.scaleDown(first), '→ complete'],
+    ],
+  })),
+  {
+    title: 'a node whose pod has no room in its disruption budget goes last, and the pod stays until there is room',
+    steps: [
+      [healthyReplicas(1), '2 3 1 → 1 BUDGET_USED_UP', { budget: '2 3 → 1 BUDGET_IN_USE' }],
+      [healthyReplicas(2), '→ complete', { budget: '1 → complete' }],
+    ],
+  },
+  {
+    title: 'a control plane node waits for one that is selected in another pool',
+    size: 1,
+    steps: [
+      [inTurn(changes(first, asControlPlane), peer({ metadata: { labels: selected } })), '→ 1 CONTROL_PLANE'],
+      [peer({}), '1 → complete'],
+    ],
+    says: 'control plane node cp goes first',
+  },
+  {
+    title: 'control plane nodes go one at a time, whatever the limit',
+    policy: { maxUnavailable: 3 },
+    steps: [[inTurn(changes(first, asControlPlane), changes(second, asControlPlane)), '1+3 2 → complete']],
+  },
+  ...peerTroubles.map(([trouble, patch, pods]): Story => ({
+    title: `a control plane node waits while one of another pool ${trouble}`,
+    size: 1,
+    steps: [
+      [inTurn(changes(first, asControlPlane), peer(patch, pods)), '→ 1 CONTROL_PLANE'],
+      [peer({}, [mirrorPod('etcd', first), mirrorPod('etcd', 'cp'), mirrorPod('kube-vip', 'cp', 'False')]), '1 → complete'],
+    ],
+    says: `control plane node cp ${trouble}`,
+  })),
+  {
+    title: 'the node of a marked pod goes last, and waits for an hour',
+    steps: [
+      [markedPod('inplace.gardener.cloud/do-not-disturb'), '2 3 → 1 HELD_BY_POD', { markedPods: '1 2 3 → complete' }],
+      [minutesPass(59), '→ 1 HELD_BY_POD', { markedPods: '→ complete' }],
+      [minutesPass(1), '1 → complete', { markedPods: '→ complete' }],
+    ],
+  },
+  {
+    title: "so does that of a pod with Karpenter's mark",
+    steps: [
+      [
+        markedPod('karpenter.sh/do-not-disrupt'),
+        '2 3 → 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → complete', foreignMarks: '1 2 3 → complete' },
+      ],
+      [minutesPass(60), '1 → complete', { markedPods: '→ complete', foreignMarks: '→ complete' }],
+    ],
+  },
+  {
+    title: "with podHoldTimeout, a job with Karpenter's mark may finish first",
+    policy: { podHoldTimeout: '3h' },
+    steps: [
+      [markedPod('karpenter.sh/do-not-disrupt', { restartPolicy: 'Never' }), '2 3 → 1 HELD_BY_POD', { markedPods: '1 2 3 → complete' }],
+      [minutesPass(179), '→ 1 HELD_BY_POD', { markedPods: '→ complete' }],
+      [(pool) => (pool.pods = []), '1 → complete', { markedPods: '→ complete' }],
+    ],
+  },
+  {
+    title: "a node waits while the caller's gate refuses it",
+    notFor: 'gates',
+    steps: [
+      [(pool) => (pool.blockers = { [first]: 'a backup is running' }), '2 3 → 1 BLOCKED'],
+      [(pool) => (pool.blockers = {}), '1 → complete'],
+    ],
+  },
+];

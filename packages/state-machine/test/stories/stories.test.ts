@@ -1,0 +1,27 @@
+import { describe, expect, it } from '@jest/globals';
+import { type Kind, kinds } from './kinds.js';
+import { starts } from './starts.js';
+import { differences, expectedOf, isAffected, tell } from './story.js';
+import { trouble } from './trouble.js';
+
+const stories = [...starts, ...trouble];
+const everyKind = Object.keys(kinds) as Kind[];
+
+describe.each(stories)('$title', (story) => {
+  it.each(everyKind.filter((kind) => !isAffected(kind, story.notFor)))('%s', (kind) => {
+    expect(tell(story, kind)).toEqual(expectedOf(story, kind));
+  });
+});
+
+it('every story ends with a complete pool, because stopping for nothing is a fault too', () => {
+  const stopped = stories.filter((story) => everyKind.some((kind) => !expectedOf(story, kind).at(-1)!.includes('→ complete')));
+  expect(stopped.map(({ title }) => title)).toEqual([]);
+});
+
+it('the manual lists exactly the differences that the stories show', () => {
+  const shown = stories.flatMap(({ notFor = [], steps }) =>
+    steps.flatMap(([, usual, others = {}]) => Object.keys(others).filter((name) => others[name] !== usual)).concat(notFor),
+  );
+  expect(new Set(shown)).toEqual(new Set(Object.keys(differences)));
+  expect(everyKind).toEqual(expect.arrayContaining(Object.values(differences).flatMap((each) => each.kinds)));
+});
