@@ -10,13 +10,21 @@ const cases = Array.from({ length: count }, (_, index) => {
   return [isBad ? 'stops at the canary' : 'finishes', name, first + index] as const;
 });
 
-describe.each(['controller', 'conductor'] as const)('despite kills, outages, deleted nodes and wrong clocks, the %s', (planner) => {
-  it.each(cases)('%s if the new version %s (seed %i)', async (_outcome, _name, seed) => {
-    const story = storyOf(seed);
-    const { violation, log } = await play(planner, story);
-    if (violation === undefined) return;
-    const replay = `ROLLOUT_SEED=${seed} npm run jest -- cli/test/bad-versions -t 'the ${planner}'`;
-    const given = JSON.stringify({ ...story, version: story.version.name });
-    throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
-  });
-});
+describe.each(['controller', 'conductor', 'InPlacePool'] as const)(
+  'despite kills, outages, deleted nodes and wrong clocks, the %s',
+  (planner) => {
+    // InPlacePools have the controller's loop and gates, so a sample is enough unless seeds were asked for.
+    const isSampled = planner === 'InPlacePool' && (process.env['ROLLOUT_SEED'] ?? process.env['ROLLOUT_SEEDS']) === undefined;
+    it.each(cases.filter(([, , seed]) => !isSampled || seed % 3 === 1))(
+      '%s if the new version %s (seed %i)',
+      async (_outcome, _name, seed) => {
+        const story = storyOf(seed);
+        const { violation, log } = await play(planner, story);
+        if (violation === undefined) return;
+        const replay = `ROLLOUT_SEED=${seed} npm run jest -- cli/test/bad-versions -t 'the ${planner}'`;
+        const given = JSON.stringify({ ...story, version: story.version.name });
+        throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
+      },
+    );
+  },
+);

@@ -1,13 +1,12 @@
-import { type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
+import { type InPlacePool, type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/state-machine';
 import { startEndpoint } from './endpoint.js';
+import { verdictOf } from './in-place-pool.js';
 import { createJudge, type Judge } from './judge.js';
-import { deployment, namespace, type Pool, poolName, startPool } from './pool.js';
-import { conductor, controller, readLease, send, supervise, type Troubles } from './programs.js';
+import { deployment, namespace, type Planner, type Pool, poolName, startPool } from './pool.js';
+import { conductor, controller, inPlacePools, readLease, send, supervise, type Troubles } from './programs.js';
 import { type Disturbance, minute, newImage, soakMinutes, type Story } from './story.js';
-
-export type Planner = 'controller' | 'conductor';
 
 interface Run {
   readonly planner: Planner;
@@ -34,8 +33,23 @@ const hasNode = ({ cluster }: Pool, name: string): boolean => cluster.store.get(
 const machineOf = (pool: Pool, node: string | undefined): string | undefined =>
   pool.list<Machine>(resources.machines).find(({ metadata }) => node && metadata?.labels?.[marks.machineNode] === node)?.metadata?.name;
 
+/** Without Machines, the autoscaler taints the node, and removes it a minute later. */
+async function removePlainNode({ pool, judge }: Run, name: string): Promise<boolean> {
+  const key = 'ToBeDeletedByClusterAutoscaler';
+  const { nodes } = objectsOf(pool);
+  const node = nodes.find(({ metadata }) => metadata?.name === name);
+  if (node === undefined || nodes.length < 2 || nodes.some(({ spec }) => spec?.taints?.some((taint) => taint.key === key))) return false;
+  judge.excuse(name);
+  const body = { spec: { taints: [...(node.spec?.taints ?? []), { key, effect: 'NoSchedule' }] } };
+  await pool.client.patch(resources.nodes, { name }, { type: 'merge', body });
+  pool.time.clock.startTimer(minute, () => pool.lose(name));
+  return true;
+}
+
 /** As the cluster autoscaler does it, which leaves the last node alone. */
-async function scaleDown({ pool, judge }: Run, node: string | undefined): Promise<boolean> {
+async function scaleDown(run: Run, node: string | undefined): Promise<boolean> {
+  const { planner, pool, judge } = run;
+  if (planner === 'InPlacePool') return removePlainNode(run, node ?? '');
   const machine = machineOf(pool, node);
   const { metadata, spec } = objectsOf(pool).deployments[0]!;
   const { replicas = 0 } = spec;
@@ -91,16 +105,18 @@ async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
   }
 }
 
-/** What an operator does. A conductor sees no Machines, so it cannot vouch for a new Node that has the name of an updated one. */
+/** What an operator does. Without Machines, a planner cannot vouch for a new Node that has the name of an updated one. */
 async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promise<void> {
   for (const node of pool.names) {
-    const isUnproven = planner === 'conductor' && replaced.has(node) && judge.started.includes(node);
+    const isUnproven = planner !== 'controller' && replaced.has(node) && judge.started.includes(node);
     if (pool.hasHost(node) && !isUnproven) continue;
     const as = pool.hasHost(node) ? 'accepted' : 'gone';
     const lease = await readLease(pool.client);
     const objects = objectsOf(pool);
     const empty = { name: poolName, members: [], isRolling: false, cluster: objects };
-    const [seen = empty] = planner === 'controller' ? poolSnapshots(objects) : nodePools(objects);
+    const pools = pool.list<InPlacePool>(resources.inPlacePools);
+    const plain = pools.map((each) => ({ ...objects, pool: each, pools, review: { errors: [], refusals: {} } }));
+    const [seen = empty] = planner === 'controller' ? poolSnapshots(objects) : planner === 'conductor' ? nodePools(objects) : plain;
     const write = setAsideWrite(seen, node, { as, reason: 'lost' }, { now: new Date(pool.time.clock.now()), lease });
     if (!write.ok || write.value === undefined) continue;
     judge.excuse(node);
@@ -116,7 +132,7 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
   let changedAt = 0;
   const elapsed = (): number => pool.time.clock.monotonic() - changedAt;
   const judge = createJudge(story, elapsed);
-  const pool = await startPool(story, planner === 'controller' ? 'Auto' : 'Manual', judge.seeHost);
+  const pool = await startPool(story, planner, judge.seeHost);
   const endpoint = story.version.check && (await startEndpoint(story, pool, judge));
   const policy: PoolPolicy = {
     ...endpoint?.policy,
@@ -141,6 +157,7 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
     const state = `${pool.cluster.store.resourceVersion}/${Math.floor(elapsed() / minute)}`;
     if (planner === 'conductor' || state === explained) return;
     explained = state;
+    if (planner === 'InPlacePool') return report(...verdictOf(pool.list<InPlacePool>(resources.inPlacePools)[0]));
     const { isComplete, selection, failed } = explain(objectsOf(pool), policy, new Date(pool.time.clock.now()).toISOString());
     report(isComplete ? 'complete' : `${selection ?? 'in progress'}; ${failed} failed`, isComplete);
   };
@@ -152,7 +169,8 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
 
   try {
     // In a manual pool the controller stands in for machine-controller-manager, and has no troubles.
-    let troubles = supervise(pool, controller(planner === 'controller' ? policy : {}), planner === 'controller' ? story.minutesAhead : 0);
+    const first = planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
+    let troubles = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);
     await pool.time.runUntil(pool.isServing);
     changedAt = pool.time.clock.monotonic();
     pool.cluster.onWrite(judge.seeWrite);
@@ -160,7 +178,7 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
       judge.seeRequest(request);
       if (judge.violation !== undefined) pool.abort();
     });
-    await pool.change();
+    await pool.change(policy);
     if (planner === 'conductor') {
       await pool.time.runUntil(() => objectsOf(pool).nodes.every(({ metadata }) => metadata?.labels?.[marks.candidate]));
       const program = conductor(policy, endpoint, ({ state, blocker }) => report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'));

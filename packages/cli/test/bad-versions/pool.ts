@@ -1,8 +1,12 @@
-import { marks, type Node, type Pod, resources, type ResourceType } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node, type Pod, resources, type ResourceType } from '@gardener-inplace/api';
 import { type Clock, createKubeClient, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import * as simulation from '@gardener-inplace/simulation';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import { inPlacePool, plainLabels, reportHost } from './in-place-pool.js';
 import { minute, newImage, oldFacts, type Story } from './story.js';
+
+export type Planner = 'controller' | 'conductor' | 'InPlacePool';
 
 export const namespace = 'shoot--dev--demo';
 export const poolName = 'gpu';
@@ -19,8 +23,8 @@ export interface Pool {
   readonly signal: AbortSignal;
   list<T>(resource: ResourceType): readonly T[];
   isServing(): boolean;
-  /** Asks for the story's version. From now on, new machines boot it too. */
-  change(): Promise<void>;
+  /** Asks for the story's version. From now on, new machines boot it too. Only an InPlacePool stores the policy. */
+  change(policy: PoolPolicy): Promise<void>;
   /** The host breaks for good, and its Node is deleted. */
   lose(node: string): void;
   hasHost(node: string): boolean;
@@ -80,7 +84,7 @@ function withWatchdog(host: simulation.MemoryHost, clock: Clock, milliseconds: n
 /** `onHost` gets the facts of a node's host whenever they change. */
 export async function startPool(
   story: Story,
-  orchestration: 'Auto' | 'Manual',
+  planner: Planner,
   onHost: (node: string, facts: simulation.HostFacts) => void,
 ): Promise<Pool> {
   const time = simulation.createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z'), quietMilliseconds: 1, stepMilliseconds: 1000 });
@@ -95,13 +99,23 @@ export async function startPool(
   const kubelets = simulation.startKubelets({ ...onHosts, leases: 'none' }, signal);
   const hosts = new Map<string, simulation.MemoryHost>();
   const boot = bootOf(story);
+  const hasMachines = planner !== 'InPlacePool';
+  const list = <T>(resource: ResourceType) => cluster.store.list(resource) as unknown as readonly T[];
   let isChanged = false;
+
+  const report = async (name: string): Promise<void> => {
+    const facts = hasMachines ? undefined : await hosts.get(name)?.facts();
+    const node = facts && (cluster.store.get(resources.nodes, { name }) as Node | undefined);
+    if (node && !signal.aborted) await reportHost(client, node, list<InPlacePool>(resources.inPlacePools), facts, onHosts.clock.now());
+  };
+  cluster.onWrite(({ resource, name, before }) => void (resource.kind === 'Node' && before === undefined && running.push(report(name))));
 
   const newHost = (name: string): simulation.MemoryHost => {
     const plain = simulation.memoryHost({ ...oldFacts, isUp: !isChanged });
     const host = story.version.bootsAgain ? withWatchdog(plain, clock, (story.showsAfter + 5) * minute) : plain;
     hosts.set(name, host);
     host.onChange?.(() => void host.facts().then((facts) => hosts.get(name) === host && onHost(name, facts)));
+    host.onChange?.(() => void running.push(report(name)));
     if (isChanged) void host.reboot({ ...boot, clock, signal });
     return host;
   };
@@ -122,18 +136,21 @@ export async function startPool(
       { ...onHosts, hosts: (name) => hosts.get(name), update, rebootMilliseconds: story.rebootMinutes * minute },
       signal,
     ),
-    simulation.startMachineProvider({ ...options, control: client, target: client, namespace, inventory }, signal),
+    ...(hasMachines
+      ? [simulation.startMachineProvider({ ...options, control: client, target: client, namespace, inventory }, signal)]
+      : []),
     simulation.startScheduler({ ...options, features: { version: '1.36.2' } }, signal),
     simulation.startWorkloads(options, signal),
     simulation.startNodeLifecycle(options, signal),
   ].map(({ stopped }) => stopped);
 
   for (const name of ['old', 'new']) cluster.store.put(resources.machineClasses, { metadata: { namespace, name }, nodeTemplate: {} });
-  await client.create(resources.machineDeployments, machineDeployment(story, orchestration));
+  if (hasMachines)
+    await client.create(resources.machineDeployments, machineDeployment(story, planner === 'controller' ? 'Auto' : 'Manual'));
+  else for (const name of names) kubelets.join({ metadata: { name, labels: plainLabels } }, newHost(name));
   await client.create(resources.daemonSets, workload('device-plugin'));
   await client.create(resources.deployments, workload('web', 2));
 
-  const list = <T>(resource: ResourceType) => cluster.store.list(resource) as unknown as readonly T[];
   const isReady = ({ status }: Node | Pod) => status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True');
   return {
     time,
@@ -143,8 +160,13 @@ export async function startPool(
     signal,
     list,
     isServing: () => list<Pod>(resources.pods).filter(isReady).length === story.nodes + 2,
-    change: async () => {
+    change: async (policy) => {
       isChanged = true;
+      if (!hasMachines) {
+        await client.create(resources.inPlacePools, inPlacePool(policy));
+        for (const name of names) await report(name);
+        return;
+      }
       const body = { spec: { template: { spec: { class: { name: 'new' } } } } };
       await client.patch(resources.machineDeployments, deployment, { type: 'merge', body });
     },

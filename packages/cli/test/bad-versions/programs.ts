@@ -1,5 +1,5 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import { runPoolController } from '@gardener-inplace/controller';
+import { runInPlacePools, runPoolController } from '@gardener-inplace/controller';
 import {
   type Clock,
   createInformer,
@@ -79,7 +79,8 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
       try {
         await program(pool.time.observe(troubled(connection, life)), serverClock, life.signal);
       } catch (error) {
-        if (!isKubeError(error)) throw error;
+        // A program that starts during an outage cannot fill its caches, and exits.
+        if (!isKubeError(error) && !isKubeError((error as Error).cause)) throw error;
       } finally {
         await connection.close();
       }
@@ -106,6 +107,9 @@ export const controller =
   (policy: PoolPolicy): Program =>
   (control, clock, signal) =>
     runPoolController({ control, namespace, log: silentLogger, clock, policy, rivalCheckMilliseconds: 10 * minute }, signal, signal);
+
+export const inPlacePools: Program = (client, clock, signal) =>
+  runInPlacePools({ client, namespace, log: silentLogger, clock }, signal, signal);
 
 export async function send(client: KubeClient, write: Write): Promise<void> {
   if (write.verb === 'create') await client.create(write.resource, write.body);

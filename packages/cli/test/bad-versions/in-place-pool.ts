@@ -1,0 +1,30 @@
+import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
+import { findCondition } from '@gardener-inplace/api/helpers';
+import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import type { HostFacts } from '@gardener-inplace/simulation';
+import { assignmentOf, hostReportOf, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { newImage } from './story.js';
+
+export const plainLabels = { pool: 'gpu' };
+
+export const inPlacePool = (policy: PoolPolicy) => ({
+  metadata: { name: 'gpu' },
+  spec: { nodeSelector: { matchLabels: plainLabels }, upToDate: ['ask'], apply: ['update'], policy },
+});
+
+/** What the stored status says, and whether that is success. */
+export function verdictOf(pool: InPlacePool | undefined): readonly [string, boolean] {
+  const { status, reason = 'no status' } = findCondition(pool, 'Complete') ?? {};
+  return [`${reason}; ${pool?.status?.failedNodes ?? 0} failed`, status === 'True'];
+}
+
+/** The simulated agents know no InPlacePool, so this answers `upToDate` for them. A host that is down says nothing. */
+export async function reportHost(client: KubeClient, node: Node, pools: readonly InPlacePool[], host: HostFacts, now: number) {
+  const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
+  const state = host.osImage === newImage ? 'up-to-date' : 'outdated';
+  if (revision === undefined || !host.isUp || (last?.revision === revision && last.state === state)) return;
+  const body = { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: new Date(now) }) } } };
+  await client.patch(resources.nodes, { name: node.metadata!.name! }, { type: 'merge', body }).catch((error: unknown) => {
+    if (!isKubeError(error, 'NotFound')) throw error;
+  });
+}
