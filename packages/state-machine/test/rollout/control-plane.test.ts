@@ -13,10 +13,6 @@ const mixed = () => new Pool([master('a'), master('b'), master('c'), nodeNamed('
 const ready = { status: { conditions: [{ type: 'Ready', status: 'True' }] } };
 
 describe('control plane nodes without Machines', () => {
-  it('go one at a time, while workers fill the other slots', () => {
-    expect(mixed().finish()).toEqual(['axy', 'b', 'c']);
-  });
-
   it('do not wait for one that is held', () => {
     const hold = { metadata: { annotations: { 'inplace.gardener.cloud/hold': '{}' } } };
     expect(mixed().patch('a', hold).finish()).toEqual(['bxy', 'c']);

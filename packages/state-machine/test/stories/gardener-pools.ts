@@ -110,12 +110,14 @@ export class Conducted extends Rollout {
   report(): Report {
     const { lease, replicas, policy } = this;
     const report = library.explainNodePool(this.pool(), { lease, replicas, policy, now: this.time() });
-    if (report.isComplete !== (this.plan().state === 'done')) throw new Error('explain and the plan disagree');
-    return report;
+    const { state, poolStatus } = this.plan();
+    if (report.isComplete !== (state === 'done')) throw new Error('explain and the plan disagree');
+    return { ...report, poolStatus };
   }
 
+  /** Their pods leave when the update ends. */
   override drained(): readonly string[] {
-    return this.nodes.filter((node) => library.decodeNode(node).phase === 'Draining').map(nameOf);
+    return this.nodes.filter((node) => ['Draining', 'Ready'].includes(library.decodeNode(node).phase)).map(nameOf);
   }
 
   override retry(name: string): this {
@@ -143,7 +145,8 @@ export class Conducted extends Rollout {
   protected reconcile(): boolean {
     const hasWritten = this.send(this.plan().writes);
     const selected = this.nodes.filter((node) => library.decodeNode(node).phase === 'Selected').map(nameOf);
-    for (const name of selected) this.mark(name, 'SelectedForUpdate', {}, { unschedulable: true });
+    const hasPods = (name: string) => this.pods.some((pod) => pod.spec?.nodeName === name && library.staysBecause(pod) === undefined);
+    for (const name of selected) this.mark(name, hasPods(name) ? 'SelectedForUpdate' : 'ReadyForUpdate', {}, { unschedulable: true });
     return hasWritten || selected.length > 0;
   }
 

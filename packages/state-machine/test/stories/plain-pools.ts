@@ -12,6 +12,17 @@ abstract class WithoutGardener extends Rollout {
     return { pool };
   }
 
+  abstract plan(): Omit<library.NodesPlan, 'record'>;
+
+  calls(): readonly Call[] {
+    return this.plan().calls ?? [];
+  }
+
+  report(): Report {
+    const { isComplete, poolStatus, nodes, warnings } = this.plan();
+    return { isComplete, poolStatus, nodes, warnings, failed: poolStatus.counts.failed };
+  }
+
   protected refusals() {
     return Object.fromEntries(Object.entries(this.blockers).map(([name, cause]) => [name, { code: 'BLOCKED', cause }]));
   }
@@ -32,15 +43,6 @@ export class Plain extends WithoutGardener {
   plan() {
     const gates = [(node: Node) => this.refusals()[nameOf(node)]];
     return library.planNodes(this.snapshot(), this.policy, this.time(), { gates });
-  }
-
-  calls(): readonly Call[] {
-    return this.plan().calls ?? [];
-  }
-
-  report(): Report {
-    const { isComplete, nodes, warnings } = this.plan();
-    return { isComplete, nodes, warnings, failed: nodes.filter(({ phase }) => phase === 'Failed').length };
   }
 
   setAside(name: string, decision: SetAside | undefined): undefined {
@@ -80,15 +82,6 @@ export class InPlace extends WithoutGardener {
 
   plan() {
     return library.planInPlacePool(this.snapshot(), this.time());
-  }
-
-  calls(): readonly Call[] {
-    return this.plan().calls ?? [];
-  }
-
-  report(): Report {
-    const { isComplete, nodes, warnings, status } = this.plan();
-    return { isComplete, nodes, warnings, failed: status.failedNodes ?? 0 };
   }
 
   override newVersion(): this {

@@ -7,12 +7,12 @@ import { changes, inTurn, minutesPass, nothing, type Story } from './story.js';
 import { first, notReady, podOf, ready, type Rollout, second, third } from './world.js';
 
 export const isReady = { status: { conditions: [ready] } };
-const cordon = (unschedulable: boolean) => ({ spec: { unschedulable } });
+export const cordon = (unschedulable: boolean) => ({ spec: { unschedulable } });
 const taint = (key: string) => ({ spec: { taints: [{ key, effect: 'NoSchedule' }] } });
 const inZone = (zone: string) => ({ metadata: { labels: { [marks.zone]: zone } } });
 const asControlPlane = { metadata: { labels: controlPlane } };
 
-export const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
+const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
   const pod = podOf('ReplicaSet', 'trainer', first);
   return (pool: Rollout) =>
     (pool.pods = [{ ...pod, metadata: { ...pod.metadata, annotations: { [mark]: 'true' } }, spec: { ...pod.spec, ...spec } }]);
@@ -52,91 +52,95 @@ const removals = {
 };
 
 export const starts: readonly Story[] = [
-  { title: 'a good version reaches every node, one at a time', steps: [[nothing, '1 2 3 → complete']] },
+  { title: 'a good version reaches every node, one at a time', steps: [[nothing, '1 2 3 → done']] },
   {
     title: 'so does the next version',
     size: 2,
     steps: [
-      [nothing, '1 2 → complete'],
-      [(pool) => pool.newVersion(), '1 2 → complete'],
+      [nothing, '1 2 → done'],
+      [(pool) => pool.newVersion(), '1 2 → done'],
     ],
   },
   {
     title: 'no more nodes are away than the limit allows',
     policy: { maxUnavailable: 2, manualMaximumParallel: 3 },
     size: 4,
-    steps: [[nothing, '1+2 3+4 → complete', { limit: '1+2+3 4 → complete' }]],
+    steps: [[nothing, '1+2 3+4 → done', { limit: '1+2+3 4 → done' }]],
   },
   {
     title: 'a pause lets a running update end, and starts no other',
     notFor: 'pause',
     steps: [
-      [inTurn(minutesPass(0), (pool) => pool.pause(true)), '1 → 2 PAUSED'],
-      [minutesPass(600), '→ 2 PAUSED'],
-      [(pool) => pool.pause(false), '2 3 → complete'],
+      [inTurn(minutesPass(0), (pool) => pool.pause(true)), '1 → held: 2 PAUSED'],
+      [minutesPass(600), '→ held: 2 PAUSED'],
+      [(pool) => pool.pause(false), '2 3 → done'],
     ],
   },
   {
     title: 'a held node waits until it is released',
     steps: [
-      [changes(first, holdPatch({ reason: 'exam' })), '2 3 → 1 HELD'],
-      [minutesPass(600), '→ 1 HELD'],
-      [changes(first, holdPatch(undefined)), '1 → complete'],
+      [changes(first, holdPatch({ reason: 'exam' })), '2 3 → held: 1 HELD'],
+      [minutesPass(600), '→ held: 1 HELD'],
+      [changes(first, holdPatch(undefined)), '1 → done'],
     ],
   },
   {
     title: 'a hold with an end ends by itself',
     steps: [
-      [changes(first, holdPatch({ until: '2026-11-30T13:00:00Z' })), '2 3 → 1 HELD'],
-      [minutesPass(40), '1 → complete'],
+      [changes(first, holdPatch({ until: '2026-11-30T13:00:00Z' })), '2 3 → held: 1 HELD'],
+      [minutesPass(40), '1 → done'],
     ],
   },
   {
     title: 'nodes start only if they will be back before the window closes',
     policy: { window: { start: '22:00', end: '22:25' } },
     steps: [
-      [nothing, '→ 1 WINDOW_CLOSED', { schedule: '1 2 3 → complete' }],
-      [minutesPass(599), '→ 1 WINDOW_CLOSED', { schedule: '→ complete' }],
-      [minutesPass(1), '1 2 → 3 WINDOW_CLOSED', { schedule: '→ complete' }],
-      [minutesPass(24 * 60 - 20), '3 → complete', { schedule: '→ complete' }],
+      [nothing, '→ waiting: 1 WINDOW_CLOSED', { schedule: '1 2 3 → done' }],
+      [minutesPass(599), '→ waiting: 1 WINDOW_CLOSED', { schedule: '→ done' }],
+      [minutesPass(1), '1 2 → waiting: 3 WINDOW_CLOSED', { schedule: '→ done' }],
+      [minutesPass(24 * 60 - 20), '3 → done', { schedule: '→ done' }],
     ],
   },
   {
     title: 'the others wait until the canary has soaked',
     policy: { maxUnavailable: 2, canary: 1, soak: '2h' },
     steps: [
-      [nothing, '1 → 2 SOAKING', { schedule: '1+2 3 → complete' }],
-      [minutesPass(119), '→ 2 SOAKING', { schedule: '→ complete' }],
-      [minutesPass(1), '2+3 → complete', { schedule: '→ complete' }],
+      [nothing, '1 → waiting: 2 SOAKING', { schedule: '1+2 3 → done' }],
+      [minutesPass(119), '→ waiting: 2 SOAKING', { schedule: '→ done' }],
+      [minutesPass(1), '2+3 → done', { schedule: '→ done' }],
     ],
   },
   {
     title: 'a pause lies between two waves',
     policy: { maxUnavailable: 2, pauseBetweenWaves: '2h' },
     steps: [
-      [nothing, '1+2 → 3 PAUSE_BETWEEN_WAVES', { schedule: '1+2 3 → complete' }],
-      [minutesPass(119), '→ 3 PAUSE_BETWEEN_WAVES', { schedule: '→ complete' }],
-      [minutesPass(1), '3 → complete', { schedule: '→ complete' }],
+      [nothing, '1+2 → waiting: 3 PAUSE_BETWEEN_WAVES', { schedule: '1+2 3 → done' }],
+      [minutesPass(119), '→ waiting: 3 PAUSE_BETWEEN_WAVES', { schedule: '→ done' }],
+      [minutesPass(1), '3 → done', { schedule: '→ done' }],
     ],
   },
   {
     title: 'nodes start in the order of the policy',
     policy: { order: 'zone-by-zone' },
-    steps: [[changes(third, inZone('a')), '3 1 2 → complete', { schedule: '1 2 3 → complete' }]],
+    steps: [[changes(third, inZone('a')), '3 1 2 → done', { schedule: '1 2 3 → done' }]],
   },
   {
     title: 'a node that someone else cordoned uses a slot, and is not started',
     policy: { maxUnavailable: 2 },
     steps: [
-      [changes(first, cordon(true)), '2 3 → 1 FOREIGN_CORDON', { codes: '2 3 → 1 OUT_OF_SERVICE', outOfService: '1+2 3 → complete' }],
-      [changes(first, cordon(false)), '1 → complete', { outOfService: '→ complete' }],
+      [
+        changes(first, cordon(true)),
+        '2 3 → waiting: 1 FOREIGN_CORDON',
+        { codes: '2 3 → waiting: 1 OUT_OF_SERVICE', outOfService: '1+2 3 → done' },
+      ],
+      [changes(first, cordon(false)), '1 → done', { outOfService: '→ done' }],
     ],
   },
   {
     title: 'a node that is not ready uses the only slot',
     steps: [
-      [changes(third, notReady), '→ 1 NO_FREE_SLOT', { limit: '1 2 3 → 3 NODE_UNREACHABLE' }],
-      [changes(third, isReady), '1 2 3 → complete', { limit: '→ complete' }],
+      [changes(third, notReady), '→ waiting: 1 NO_FREE_SLOT', { limit: '1 2 3 → rolling: 3 NODE_UNREACHABLE' }],
+      [changes(third, isReady), '1 2 3 → done', { limit: '→ done' }],
     ],
   },
   ...Object.entries(removals).map(([removal, patch]): Story => ({
@@ -146,48 +150,49 @@ export const starts: readonly Story[] = [
     steps: [
       [
         changes(first, patch),
-        '2 → 1 SCALED_DOWN',
-        { codes: `2 → 1 ${removal === 'is being deleted' ? 'OUT_OF_SERVICE' : 'MANAGED_ELSEWHERE'}` },
+        '2 → waiting: 1 SCALED_DOWN',
+        { codes: `2 → waiting: 1 ${removal === 'is being deleted' ? 'OUT_OF_SERVICE' : 'MANAGED_ELSEWHERE'}` },
       ],
-      [(pool) => pool.scaleDown(first), '→ complete'],
+      [(pool) => pool.scaleDown(first), '→ done'],
     ],
   })),
   {
     title: 'a node whose pod has no room in its disruption budget goes last, and the pod stays until there is room',
     steps: [
-      [healthyReplicas(1), '2 3 1 → 1 BUDGET_USED_UP', { budget: '2 3 → 1 BUDGET_IN_USE' }],
-      [healthyReplicas(2), '→ complete', { budget: '1 → complete' }],
+      [healthyReplicas(1), '2 3 1 → rolling: 1 BUDGET_USED_UP', { budget: '2 3 → waiting: 1 BUDGET_IN_USE' }],
+      [healthyReplicas(2), '→ done', { budget: '1 → done' }],
     ],
   },
   {
     title: 'a control plane node waits for one that is selected in another pool',
+    notFor: 'schedule',
     size: 1,
     steps: [
-      [inTurn(changes(first, asControlPlane), peer({ metadata: { labels: selected } })), '→ 1 CONTROL_PLANE'],
-      [peer({}), '1 → complete'],
+      [inTurn(changes(first, asControlPlane), peer({ metadata: { labels: selected } })), '→ waiting: 1 CONTROL_PLANE'],
+      [peer({}), '1 → done'],
     ],
     says: 'control plane node cp goes first',
   },
   {
     title: 'control plane nodes go one at a time, whatever the limit',
     policy: { maxUnavailable: 3 },
-    steps: [[inTurn(changes(first, asControlPlane), changes(second, asControlPlane)), '1+3 2 → complete']],
+    steps: [[inTurn(changes(first, asControlPlane), changes(second, asControlPlane)), '1+3 2 → done']],
   },
   ...peerTroubles.map(([trouble, patch, pods]): Story => ({
     title: `a control plane node waits while one of another pool ${trouble}`,
     size: 1,
     steps: [
-      [inTurn(changes(first, asControlPlane), peer(patch, pods)), '→ 1 CONTROL_PLANE'],
-      [peer({}, [mirrorPod('etcd', first), mirrorPod('etcd', 'cp'), mirrorPod('kube-vip', 'cp', 'False')]), '1 → complete'],
+      [inTurn(changes(first, asControlPlane), peer(patch, pods)), '→ waiting: 1 CONTROL_PLANE'],
+      [peer({}, [mirrorPod('etcd', first), mirrorPod('etcd', 'cp'), mirrorPod('kube-vip', 'cp', 'False')]), '1 → done'],
     ],
     says: `control plane node cp ${trouble}`,
   })),
   {
     title: 'the node of a marked pod goes last, and waits for an hour',
     steps: [
-      [markedPod('inplace.gardener.cloud/do-not-disturb'), '2 3 → 1 HELD_BY_POD', { markedPods: '1 2 3 → complete' }],
-      [minutesPass(59), '→ 1 HELD_BY_POD', { markedPods: '→ complete' }],
-      [minutesPass(1), '1 → complete', { markedPods: '→ complete' }],
+      [markedPod('inplace.gardener.cloud/do-not-disturb'), '2 3 → waiting: 1 HELD_BY_POD', { markedPods: '1 2 3 → done' }],
+      [minutesPass(59), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
+      [minutesPass(1), '1 → done', { markedPods: '→ done' }],
     ],
   },
   {
@@ -195,27 +200,31 @@ export const starts: readonly Story[] = [
     steps: [
       [
         markedPod('karpenter.sh/do-not-disrupt'),
-        '2 3 → 1 HELD_BY_POD',
-        { markedPods: '1 2 3 → complete', foreignMarks: '1 2 3 → complete' },
+        '2 3 → waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done', foreignMarks: '1 2 3 → done' },
       ],
-      [minutesPass(60), '1 → complete', { markedPods: '→ complete', foreignMarks: '→ complete' }],
+      [minutesPass(60), '1 → done', { markedPods: '→ done', foreignMarks: '→ done' }],
     ],
   },
   {
     title: "with podHoldTimeout, a job with Karpenter's mark may finish first",
     policy: { podHoldTimeout: '3h' },
     steps: [
-      [markedPod('karpenter.sh/do-not-disrupt', { restartPolicy: 'Never' }), '2 3 → 1 HELD_BY_POD', { markedPods: '1 2 3 → complete' }],
-      [minutesPass(179), '→ 1 HELD_BY_POD', { markedPods: '→ complete' }],
-      [(pool) => (pool.pods = []), '1 → complete', { markedPods: '→ complete' }],
+      [
+        markedPod('karpenter.sh/do-not-disrupt', { restartPolicy: 'Never' }),
+        '2 3 → waiting: 1 HELD_BY_POD',
+        { markedPods: '1 2 3 → done' },
+      ],
+      [minutesPass(179), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
+      [(pool) => (pool.pods = []), '1 → done', { markedPods: '→ done' }],
     ],
   },
   {
     title: "a node waits while the caller's gate refuses it",
     notFor: 'gates',
     steps: [
-      [(pool) => (pool.blockers = { [first]: 'a backup is running' }), '2 3 → 1 BLOCKED'],
-      [(pool) => (pool.blockers = {}), '1 → complete'],
+      [(pool) => (pool.blockers = { [first]: 'a backup is running' }), '2 3 → waiting: 1 BLOCKED'],
+      [(pool) => (pool.blockers = {}), '1 → done'],
     ],
   },
 ];

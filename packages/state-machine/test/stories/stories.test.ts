@@ -2,9 +2,10 @@ import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from './kinds.js';
 import { starts } from './starts.js';
 import { differences, expectedOf, isAffected, tell } from './story.js';
+import { stuck } from './stuck.js';
 import { trouble } from './trouble.js';
 
-const stories = [...starts, ...trouble];
+const stories = [...starts, ...trouble, ...stuck];
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {
@@ -14,7 +15,7 @@ describe.each(stories)('$title', (story) => {
 });
 
 it('every story ends with a complete pool, because stopping for nothing is a fault too', () => {
-  const stopped = stories.filter((story) => everyKind.some((kind) => !expectedOf(story, kind).at(-1)!.includes('→ complete')));
+  const stopped = stories.filter((story) => everyKind.some((kind) => !expectedOf(story, kind).at(-1)!.includes('→ done')));
   expect(stopped.map(({ title }) => title)).toEqual([]);
 });
 

@@ -13,8 +13,10 @@ export const differences = JSON.parse(readFileSync(new URL('differences.json', i
 /**
  * Something happens, and then the rollout runs until it rests. Each update takes ten minutes and succeeds, unless the step ends it.
  *
- * An outcome such as `1 2+3 → complete` lists the nodes that started in this step, with `+` between those that started together. After
- * the arrow comes the first node that is not finished, with its code.
+ * An outcome lists the nodes that started in this step, with `+` between those that started together, and then the pool's state:
+ * - `1 2+3 → done`
+ * - `1 → waiting: 2 SOAKING` names the first node that is not finished, and its code. No person is needed.
+ * - `1 → stopped by FAILED` names what needs a person.
  */
 type Step = readonly [
   happens: (pool: Rollout, caller: Caller) => unknown,
@@ -61,12 +63,14 @@ function wavesOf({ started, startMinutes }: Rollout, from: number): string {
 
 /** The hosts are asked too, so a planner cannot pass by calling itself complete. */
 function endOf(pool: Rollout): string {
-  const { isComplete, nodes } = pool.report();
+  const { poolStatus, nodes } = pool.report();
+  const { state, needsPerson } = poolStatus;
   const outdated = pool.nodes.map(nameOf).filter((name) => !pool.updated.has(name));
-  if (isComplete) return outdated.length === 0 ? 'complete' : `complete without ${outdated.map(numberOf).join(' ')}`;
-  const open = nodes.filter(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE').sort((a, b) => (a.node < b.node ? -1 : 1));
-  const next = open.find(({ waitsFor }) => waitsFor !== 'SET_ASIDE') ?? open[0];
-  return next === undefined ? 'not complete' : `${numberOf(next.node)} ${next.waitsFor}`;
+  if (needsPerson !== undefined) return `${state} by ${needsPerson.code}`;
+  if (state === 'done') return outdated.length === 0 ? 'done' : `done without ${outdated.map(numberOf).join(' ')}`;
+  const open = nodes.filter(({ waitsFor }) => !['DONE', 'IDLE', 'SET_ASIDE'].includes(waitsFor));
+  const [next] = open.map(({ node, waitsFor }) => `${numberOf(node)} ${waitsFor}`).sort();
+  return `${state}: ${next}`;
 }
 
 /** The outcome of each step. */

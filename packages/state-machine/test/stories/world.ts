@@ -28,6 +28,7 @@ export type Control = Pick<PoolSnapshot, 'deployments' | 'machineSets' | 'machin
 export interface Report {
   readonly isComplete: boolean;
   readonly failed: number;
+  readonly poolStatus: library.PoolStatus;
   readonly nodes: readonly NodeReport[];
   readonly warnings: readonly PoolWarning[];
 }

@@ -53,17 +53,6 @@ describe('a failure', () => {
     expect(selections(pool.set('a', updated).run())).toEqual(['b']);
   });
 
-  it('leaves the other slots in use, unless the policy says to stop', () => {
-    const next = (policy: PoolPolicy) =>
-      selections(
-        begun({ maxUnavailable: 2, ...policy })
-          .set('a', failed)
-          .set('b', updated)
-          .run(),
-      );
-    expect([next({}), next({ stopAfterFailures: 1 })]).toEqual([['c'], []]);
-  });
-
   it('that was only a timeout ends with a retry, until the next deadline', () => {
     const pool = begun({ drainTimeout: '20m', updateTimeout: '10m' }).set('a', { ...draining, reason: 'ReadyForUpdate' });
     expect(pool.after(40).run().state).toBe('stopped');

@@ -1,6 +1,6 @@
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { awaitedWorkloads, holdPatch, type SetAside } from '../../../src/index.js';
+import { awaitedWorkloads, type SetAside } from '../../../src/index.js';
 import { pod } from '../../support/builders.js';
 import { gpus, nodeNamed, notReady, Pool } from './pool.js';
 
@@ -44,32 +44,19 @@ describe('canaries and windows', () => {
     pool.facts = { shootInfo: { maintenanceBegin: '110000+0000', maintenanceEnd: '150000+0000' } };
     expect(pool.settle().away()).toBe('a');
   });
-
-  it('passes over a held node, and names the hold at the end', () => {
-    const pool = new Pool('ab').patch('a', holdPatch({ reason: 'exam' }));
-    expect([pool.finish(), pool.state()]).toEqual([['b'], 'HELD']);
-  });
 });
 
 describe('a bad version reaches no second node', () => {
   it.each<[string, () => Pool, string, SetAside['as']]>([
-    ['comes back with fewer devices', () => new Pool('abc').settle().update('a', gpus(7)), 'NODE_WORSE', 'accepted'],
-    ['disappears during its update', () => new Pool('abc').settle().event('a', 'attempt-started').remove('a'), 'NODE_LOST', 'gone'],
     ['loses a device as a canary', () => soaking().patch('a', gpus(7)), 'NODE_WORSE', 'accepted'],
     ['goes down as a canary', () => soaking().patch('a', notReady), 'NODE_WORSE', 'repair'],
     ['disappears as a canary', () => soaking().remove('a'), 'NODE_LOST', 'gone'],
-    ['fails', () => new Pool('abc').settle().event('a', 'update-failed'), 'FAILED', 'repair'],
   ])('if the first %s, until it is set aside', (_, reach, code, as) => {
     const pool = reach().settle().settle(600);
     expect([pool.inPhase('Candidate'), pool.blockerOf('a')?.code, pool.plan().isComplete]).toEqual([['b', 'c'], code, false]);
     setAside(pool, 'a', as).finish();
     pool.settle(60).finish();
     expect([pool.reached().slice(-2), pool.state()]).toEqual([['v2', 'v2'], 'complete']);
-  });
-
-  it('is not complete while the last node is worse, and is once it has recovered', () => {
-    const pool = new Pool('a').settle().update('a', gpus(0));
-    expect([pool.state(), pool.patch('a', gpus(8)).settle(1).state()]).toEqual(['NODE_WORSE', 'complete']);
   });
 
   it('is not complete if its only node is lost', () => {
@@ -133,11 +120,6 @@ describe('the members of the pool', () => {
     const pool = Object.assign(new Pool('a', {}, {}, [pod('a')]), { isProtected: true }).settle();
     pool.patch('a', { metadata: { deletionTimestamp: pool.now() } }).settle();
     expect([pool.plan().decisions, pool.blockerOf('a')?.cause]).toEqual([[], expect.stringContaining('the node is being deleted')]);
-  });
-
-  it('a node that is set aside takes no slot and does not hold up the end', () => {
-    const pool = setAside(new Pool('ab').patch('a', notReady), 'a', 'repair');
-    expect([pool.finish(), pool.state(), pool.blockerOf('a')?.code]).toEqual([['b'], 'complete', 'SET_ASIDE']);
   });
 });
 

@@ -52,12 +52,6 @@ describe('a rollout of nodes without Machines', () => {
     expect([pool.state(), updates.sort()]).toEqual(['complete', ['a', 'b', 'c']]);
   });
 
-  it('finds the running update on the nodes if the record is lost', () => {
-    const pool = new Pool('abc').settle();
-    pool.record = undefined;
-    expect([pool.finish(), pool.state()]).toEqual([['a', 'b', 'c'], 'complete']);
-  });
-
   it('suggests the name of a misspelt field', () => {
     const pool = new Pool('a');
     pool.facts = { setaside: {} } as never;
@@ -153,11 +147,6 @@ describe('a failed update', () => {
         ['v3', 'v3'],
       ]);
     });
-  });
-
-  it('stops the pool with stopAfterFailures, although a slot is free', () => {
-    const pool = new Pool('abc', { maxUnavailable: 2, stopAfterFailures: 1 }).settle().event('a', 'update-failed').update('b');
-    expect([pool.away(), pool.state()]).toEqual(['a', 'TOO_MANY_FAILURES']);
   });
 
   it('does not take the success of another target', () => {

@@ -105,15 +105,6 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(Object.keys(pool.node(first).metadata?.annotations ?? {}).join()).not.toMatch(/autoscaler|canary/);
   });
 
-  it('a node that waits for repair takes no slot and is not started, until that is undone', () => {
-    const pool = new Rollout({}, 2).change(first, notReady);
-    expect([pool.after(0), pool.setAside(first, { as: 'repair' }), pool.after(0)]).toEqual([0, undefined, 1]);
-    pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'True' }] } }).update(second);
-    expect([pool.started, pool.report().isComplete, pool.said()]).toEqual([[second], false, expect.stringContaining('node-01 SET_ASIDE')]);
-    pool.setAside(first, undefined);
-    expect([pool.update(first), pool.report().isComplete]).toEqual([2, true]);
-  });
-
   it('a failed canary that is set aside proves nothing, so the next node is the canary', () => {
     const pool = new Rollout({ ...soak, maxUnavailable: 2, stopAfterFailures: 1 });
     pool.after(0);

@@ -99,12 +99,6 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.after(59), pool.report().isComplete, pool.said()]).toEqual([1, false, expect.stringContaining('SOAKING')]);
     expect([pool.after(1), pool.report().isComplete, pool.isProtected(first)]).toEqual([1, true, false]);
   });
-
-  it('a pool is not complete while its last node is worse', () => {
-    const pool = new Rollout({}, 1);
-    pool.update(first, gpus('0'));
-    expect([pool.report().isComplete, pool.change(first, gpus('8')).after(0), pool.report().isComplete]).toEqual([false, 1, true]);
-  });
 });
 
 describe('a soak that has passed, after its canary was scaled down', () => {
