@@ -10,7 +10,7 @@ function byHand(pool: Rollout): Rollout {
   pool.policy = { manualMaximumParallel: Number(pool.policy.maxUnavailable ?? 1), ...pool.policy };
   const step = pool.step.bind(pool);
   pool.step = (writes) => {
-    const candidates = pool.nodes.filter((node) => decodeNode(node).phase === 'Candidate').map(nameOf);
+    const candidates = pool.nodes.filter((node) => pool.isAttended && decodeNode(node).phase === 'Candidate').map(nameOf);
     for (const name of candidates) pool.change(name, { metadata: { labels: { [marks.selected]: 'true' } } });
     return step(writes) || candidates.length > 0;
   };

@@ -86,6 +86,28 @@ export const stuck: readonly Story[] = [
     ],
   },
   {
+    title: 'a manual pool waits for its selection for as long as it takes',
+    size: 1,
+    steps: [
+      [(pool) => (pool.isAttended = false), '1 → done', { schedule: '→ held: 1 MANUAL' }],
+      [minutesPass(600), '→ done', { schedule: '→ held: 1 MANUAL' }],
+      [(pool) => (pool.isAttended = true), '→ done', { schedule: '1 → done' }],
+    ],
+  },
+  {
+    title: 'a drain that is given up and starts again is no progress',
+    size: 1,
+    steps: [
+      [
+        inTurn(healthyReplicas(1), minutesPass(0), minutesPass(60)),
+        '1 → stopped by DRAIN_IMPOSSIBLE',
+        { budget: '→ stopped by BUDGET_IN_USE' },
+      ],
+      [inTurn(minutesPass(61), minutesPass(31)), '1 → stopped by DRAIN_IMPOSSIBLE', { budget: '→ stopped by BUDGET_IN_USE' }],
+      [healthyReplicas(2), '1 → done'],
+    ],
+  },
+  {
     title: 'an update within its timeout is not stuck, however long that is',
     size: 1,
     policy: { updateTimeout: '5h' },

@@ -88,6 +88,7 @@ export const trouble: readonly Story[] = [
       [inTurn(changes(first, notReady), setAside(first, 'repair')), '2 3 → done without 1'],
       [inTurn(changes(first, isReady), (pool) => pool.setAside(first, undefined)), '1 → done'],
     ],
+    says: 'node-01 SET_ASIDE',
   },
   ...Object.entries({ 'is down': changes(first, notReady), 'has failed': fails(first) }).map(([state, befalls]): Story => ({
     title: `a limit that is used up is not blamed on a node that ${state} and is set aside`,

@@ -46,6 +46,8 @@ export abstract class Rollout {
   replicas: Readonly<Record<string, number>> = {};
   answers: Readonly<Record<string, CallAnswer>> = {};
   isAfterGap = false;
+  /** In a manual pool: whether a person selects the candidates. */
+  isAttended = true;
   /** Why the caller's own gate refuses a node, by name. */
   blockers: Readonly<Record<string, string>> = {};
   /** The nodes whose agents do nothing. */
