@@ -1,5 +1,5 @@
 // Which nodes start, and when. It is 12:00.
-import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { holdPatch } from '../../src/index.js';
 import { controlPlane, mirrorPod, selected } from '../support/builders.js';
@@ -9,7 +9,6 @@ import { first, notReady, podOf, ready, type Rollout, second, third } from './wo
 export const isReady = { status: { conditions: [ready] } };
 export const cordon = (unschedulable: boolean) => ({ spec: { unschedulable } });
 const taint = (key: string) => ({ spec: { taints: [{ key, effect: 'NoSchedule' }] } });
-const inZone = (zone: string) => ({ metadata: { labels: { [marks.zone]: zone } } });
 const asControlPlane = { metadata: { labels: controlPlane } };
 
 const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
@@ -121,8 +120,8 @@ export const starts: readonly Story[] = [
   },
   {
     title: 'nodes start in the order of the policy',
-    policy: { order: 'zone-by-zone' },
-    steps: [[changes(third, inZone('a')), '3 1 2 → done', { schedule: '1 2 3 → done' }]],
+    policy: { order: 'fewest-pods' },
+    steps: [[healthyReplicas(2), '2 3 1 → done', { schedule: '1 2 3 → done' }]],
   },
   {
     title: 'a node that someone else cordoned uses a slot, and is not started',

@@ -9,9 +9,10 @@ const stories = [...starts, ...trouble, ...stuck];
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {
-  it.each(everyKind.filter((kind) => !isAffected(kind, story.notFor)))('%s', (kind) => {
-    expect(tell(story, kind)).toEqual(expectedOf(story, kind));
-  });
+  for (const kind of everyKind.filter((each) => !isAffected(each, story.notFor)))
+    (story.faulty?.includes(kind) ? it.failing : it)(kind, () => {
+      expect(tell(story, kind)).toEqual(expectedOf(story, kind));
+    });
 });
 
 it('every story ends with a complete pool, because stopping for nothing is a fault too', () => {

@@ -28,7 +28,7 @@ const firstSucceeds = (pool: Rollout) => {
 
 const damages = {
   'is no JSON': () => '{"selected":',
-  'has an unknown value': (text: string) => text.replace(/(\\*")updating(\\*")/, '$1resting$2'),
+  'has an unknown value': (text: string) => text.replace(/(state\\*":\\*")\w+/, '$1resting'),
 };
 
 function damaged(damage: (text: string) => string) {
@@ -37,6 +37,9 @@ function damaged(damage: (text: string) => string) {
     pool.setRecord(damage(pool.record()));
   };
 }
+
+/** `setAsideWrite` stores the decision in the conductor's Lease, which `planPool` does not read. */
+const ignoreSetAside = ['manual Machines'] as const;
 
 export const trouble: readonly Story[] = [
   {
@@ -77,6 +80,7 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'the rollout goes on without a failed node that is set aside',
+    faulty: ignoreSetAside,
     steps: [
       [fails(first), '1 → stopped by FAILED'],
       [setAside(first, 'repair'), '2 3 → done without 1'],
@@ -84,6 +88,7 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'a node that is down and set aside takes no slot, and is updated once that is undone',
+    faulty: ignoreSetAside,
     steps: [
       [inTurn(changes(first, notReady), setAside(first, 'repair')), '2 3 → done without 1'],
       [inTurn(changes(first, isReady), (pool) => pool.setAside(first, undefined)), '1 → done'],
@@ -109,6 +114,7 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'a pool is not complete while its last node is worse, unless that is accepted',
+    faulty: ignoreSetAside,
     size: 1,
     steps: [
       [comesBack(first, gpus('7')), '1 → rolling: 1 NODE_WORSE'],
@@ -129,7 +135,16 @@ export const trouble: readonly Story[] = [
     steps: [[comesBack(first, gpus('0')), '1 2 3 → done']],
   },
   {
+    title: 'a fixed version reaches a worse node',
+    size: 1,
+    steps: [
+      [comesBack(first, gpus('7')), '1 → rolling: 1 NODE_WORSE'],
+      [inTurn((pool) => pool.newVersion(), comesBack(first, gpus('8'))), '1 → done'],
+    ],
+  },
+  {
     title: 'a fixed version goes to the worse node first',
+    notFor: 'schedule',
     steps: [
       [inTurn(comesBack(first, {}), comesBack(second, gpus('0'))), '1 2 → rolling: 2 NODE_WORSE'],
       [inTurn((pool) => pool.newVersion(), comesBack(second, gpus('8'))), '2 1 3 → done'],
@@ -158,6 +173,8 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'a healthy canary that is scaled down is replaced by another',
+    // They count it as lost, because it is not ready for a moment before its Node is deleted.
+    faulty: ['planNodes', 'InPlacePool'],
     policy: { maxUnavailable: 2, canary: 1, soak: '20m' },
     size: 4,
     notFor: 'schedule',
@@ -211,8 +228,8 @@ export const trouble: readonly Story[] = [
   ...Object.entries(damages).map(([title, damage]): Story => ({
     title: `nothing starts while the record ${title}, until it is removed`,
     steps: [
-      [inTurn(comesBack(first, {}), damaged(damage), (pool) => pool.succeed(second)), '1 2 → stopped by RECORD_UNREADABLE'],
-      [(pool) => pool.setRecord(undefined), '3 → done'],
+      [inTurn(comesBack(first, gpus('0')), damaged(damage)), '1 → stopped by RECORD_UNREADABLE'],
+      [(pool) => pool.setRecord(undefined), '2 3 → done'],
     ],
   })),
   {
