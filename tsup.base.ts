@@ -1,7 +1,11 @@
 import { transformSync } from 'esbuild';
 import type { Options } from 'tsup';
+import { fastSpreads } from './scripts/fast-spreads.mjs';
 
 type Plugin = NonNullable<Options['plugins']>[number];
+
+/** Goes last, because minifying would undo it. */
+const spreads: Plugin = { name: 'fast-spreads', renderChunk: (code) => ({ code: fastSpreads(code, 'js') }) };
 
 /** Settings shared by every package; each package names only its entries. */
 export const base: Options = {
@@ -15,6 +19,7 @@ export const base: Options = {
   silent: true,
   // Declarations come from `tsc -b` through scripts/emit-types.mjs.
   dts: false,
+  plugins: [spreads],
 };
 
 /** esbuild starts each file's code with a comment that names the file, and ends the bundle with its exports. */
@@ -45,7 +50,7 @@ const compactChunks: Plugin = {
 };
 
 /** For packages that also run in a browser: no Node built-in can slip in. */
-export const pure: Options = { ...base, platform: 'neutral', target: 'es2022', plugins: [compactChunks] };
+export const pure: Options = { ...base, platform: 'neutral', target: 'es2022', plugins: [compactChunks, spreads] };
 
 /** For packages that load others late. In CommonJS that becomes a late `require`: jest has no `import()` there without a flag. */
 export const lazy: Options = {
