@@ -43,6 +43,12 @@ export function parseDuration(text: string): Result<bigint> {
     : fail('DURATION_OUT_OF_RANGE', text, 'is longer than 2^63 nanoseconds (about 292 years)');
 }
 
+/** The milliseconds of the usual form, such as `20m`. Plans read many of those, and need no big integers for them. */
+export function simpleDuration(text: string): number | undefined {
+  if (typeof text !== 'string' || !/^\d{1,5}[hms]$/.test(text)) return undefined;
+  return Number.parseInt(text, 10) * (text.endsWith('h') ? 3_600_000 : text.endsWith('m') ? 60_000 : 1000);
+}
+
 /**
  * A duration in milliseconds, with a fraction where there is one.
  *
@@ -51,6 +57,8 @@ export function parseDuration(text: string): Result<bigint> {
  * ```
  */
 export function durationMilliseconds(text: string): Result<number> {
+  const simple = simpleDuration(text);
+  if (simple !== undefined) return ok(simple);
   const duration = parseDuration(text);
   return duration.ok ? ok(Number(duration.value) / 1e6) : duration;
 }

@@ -1,5 +1,5 @@
 // Durations as people write and read them. Fields of Kubernetes and Gardener objects follow Go's rules, which are in duration.ts.
-import { durationMilliseconds } from './duration.js';
+import { durationMilliseconds, simpleDuration } from './duration.js';
 import { longestText } from './longest-text.js';
 
 const hoursIn: Readonly<Record<string, number>> = { d: 24, w: 168 };
@@ -12,6 +12,8 @@ const hoursIn: Readonly<Record<string, number>> = { d: 24, w: 168 };
  */
 export function readDuration(text: string): number | undefined {
   if (typeof text !== 'string' || text.length > longestText) return undefined;
+  const simple = simpleDuration(text);
+  if (simple !== undefined) return simple;
   const inGoSyntax = text
     .trim()
     .replace(

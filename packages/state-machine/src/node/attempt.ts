@@ -19,23 +19,18 @@ export interface Attempt {
   readonly ended?: string;
 }
 
-const text = (value: unknown): string | undefined => (typeof value === 'string' && value !== '' ? value : undefined);
+const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
 
 /** Parses an attempt annotation. Undefined if it is absent or malformed. */
 export function parseAttempt(annotation: string | undefined): Attempt | undefined {
   const value = parseJson(annotation);
   if (!isRecord(value)) return undefined;
   const { target, checksum, bootID, started, ended } = value;
-  const boot = text(bootID);
-  const begun = text(started);
-  if (boot === undefined || begun === undefined) return undefined;
-  return {
-    ...(text(target) === undefined ? {} : { target: text(target)! }),
-    ...(text(checksum) === undefined ? {} : { checksum: text(checksum)! }),
-    bootID: boot,
-    started: begun,
-    ...(text(ended) === undefined ? {} : { ended: text(ended)! }),
-  };
+  if (!isText(bootID) || !isText(started)) return undefined;
+  const attempt: { -readonly [Key in keyof Attempt]?: Attempt[Key] } = {};
+  if (isText(target)) attempt.target = target;
+  if (isText(checksum)) attempt.checksum = checksum;
+  return Object.assign(attempt, isText(ended) ? { bootID, started, ended } : { bootID, started });
 }
 
 /** Writes an attempt annotation; keys in a fixed order. */

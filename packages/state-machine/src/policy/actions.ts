@@ -31,6 +31,7 @@ export function withoutDefinitions<Policy extends Actions>(policy: Policy): Poli
 
 /** The policy, and the checks and hooks of a record that it lacks. Those cannot be called, so the rollout waits for them. */
 export function withRecorded<Policy extends Actions>(policy: Policy, recorded: Actions = {}): Policy {
+  if (lists.every((key) => !recorded[key]?.length)) return policy;
   const added = lists.flatMap((key) => {
     const own = policy[key] ?? [];
     const lacking = recorded[key]?.filter(({ name }) => !own.some((each) => each.name === name)) ?? [];

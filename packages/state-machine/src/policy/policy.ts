@@ -37,14 +37,11 @@ const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
 
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
-  const stated = [...twoSpellings].filter(([name]) => policy[name] !== undefined);
-  return {
-    ...defaults,
-    ...Object.fromEntries(stated.map(([name, other]) => [other, millisecondsOf(policy, name as Duration)])),
-    isDrainTimeoutStated: policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined,
-    // An option that is undefined keeps its default.
-    ...toPlain<PoolPolicy>(policy),
-  } as ResolvedPolicy;
+  const resolved: Record<string, unknown> = Object.assign({}, defaults);
+  for (const [name, other] of twoSpellings) if (policy[name] !== undefined) resolved[other] = millisecondsOf(policy, name as Duration);
+  resolved['isDrainTimeoutStated'] = policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
+  // An option that is undefined keeps its default.
+  return { ...resolved, ...toPlain<PoolPolicy>(policy) } as ResolvedPolicy;
 }
 
 /** A key of a policy that has no effect under a driver. */

@@ -28,8 +28,9 @@ const scheduleNames = Object.keys(scheduleKeys) as readonly KeyName[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
 export function rulesOf(written: PoolPolicy): Rules {
-  const checked = checkPolicyInUse(Object.fromEntries(scheduleNames.map((key) => [key, written[key]])));
-  if (!checked.ok) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
+  const stated = scheduleNames.filter((key) => written[key] !== undefined);
+  const checked = stated.length === 0 ? undefined : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
+  if (checked?.ok === false) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
   const policy = canonicalPolicy(written);
   const soak = Math.ceil(millisecondsOf(policy, 'soak'));
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));

@@ -101,9 +101,10 @@ const readers: readonly (readonly [key: string, read: Reader])[] = [
  */
 export function canonicalPolicy<Policy>(policy: Policy, refuse: Refuse = () => {}): Policy {
   if (!isRecord(policy)) return policy;
-  const changes = readers.flatMap(([key, read]) => {
+  let canonical = policy;
+  for (const [key, read] of readers) {
     const value = policy[key] === undefined ? undefined : read(policy[key], key, refuse);
-    return value === policy[key] || sameContent(value, policy[key]) ? [] : [[key, value] as const];
-  });
-  return changes.length === 0 ? policy : { ...policy, ...Object.fromEntries(changes) };
+    if (value !== policy[key] && !sameContent(value, policy[key])) canonical = { ...canonical, [key]: value };
+  }
+  return canonical;
 }

@@ -56,7 +56,7 @@ export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean 
 
 /** Both limits as stated, before the raise to 1. Undefined if there is nothing to limit. */
 function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
-  const limits = view.deployments.flatMap(({ object: deployment }) => limitsOf(deployment) ?? []);
+  const limits = view.deployments.map(({ object }) => limitsOf(object)).filter((each) => each !== undefined);
   if (view.replicas === 0 || limits.length === 0) return undefined;
   const unavailable =
     policy.maxUnavailable === undefined

@@ -1,8 +1,9 @@
-import type { MachineSet } from '@gardener-inplace/api';
+import { type MachineSet, marks } from '@gardener-inplace/api';
 import { decodeNode } from '../../node/decode.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, lazy, listed, nameOf, own } from '../../objects/helpers.js';
+import { recordUnreadable } from '../../objects/reasons.js';
 import { timeoutOf } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
@@ -15,7 +16,6 @@ import { budgetOf, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines }
 import { isFailedAndKept, type MachineNode, machineNodeOf, type StepContext } from './context.js';
 import { deploymentGroups } from './deployment-limits.js';
 import { preservationOf, whyPreserved } from './preservation.js';
-import { unreadableRecord } from './record.js';
 import type { SnapshotInput } from './snapshot.js';
 import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { appliedConfiguration, judgeSuccess, whyUnconfirmed } from './success.js';
@@ -27,13 +27,13 @@ import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type Po
 export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
   const view = viewPool(snapshot);
   const policy = resolvePolicy(stated);
-  const nodes = view.members.flatMap((member) => machineNodeOf(view, member) ?? []);
+  const nodes = view.members.map((member) => machineNodeOf(view, member)).filter((each) => each !== undefined);
   const { replicas: size, isAuto, isPaused, record, slots, snapshot: cluster, podsOf: podsOn } = view;
   const pool = { nodes, size, isAuto, isPaused, record, slots, cluster, podsOn, setAside: setAsideOf(view) };
   const facts = { view, policy, now, preservation: preservationOf(view, now) };
   const byMember = lazy(() => new Map(nodes.map((each) => [each.member, each])));
   const rollout = createRollout(pool, driverOf(pool, facts), policy, now);
-  return { ...rollout, ...facts, nodeOf: (member) => byMember().get(member) };
+  return Object.assign(rollout, facts, { nodeOf: (member: Member) => byMember().get(member) });
 }
 
 function driverOf(
@@ -45,7 +45,7 @@ function driverOf(
   const groups = lazy(() => deploymentGroups(view, policy, notBack({ ...pool, policy, now })));
   return {
     limit: budgetOf(view, policy),
-    unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(snapshot),
+    unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(view),
     prerequisite: () => surgeBlocker(view),
     objection({ member }) {
       if (member.isScaledDown) return { code: 'SCALED_DOWN', cause: 'the cluster autoscaler chose its machine for deletion' };
@@ -89,6 +89,12 @@ function driverOf(
 }
 
 const malformedDeployment = blocked('UNREADABLE', 'a MachineDeployment of the pool is malformed, so the rollout is stopped');
+
+/** Why no node starts if a record is there but cannot be read whole. machine-controller-manager reads none. */
+const unreadableRecord = ({ damagedHolder, snapshot }: PoolView) =>
+  damagedHolder === undefined || snapshot.leader === 'machine-controller-manager'
+    ? undefined
+    : recordUnreadable(`the annotation ${marks.poolRecord} of MachineDeployment ${nameOf(damagedHolder)}`);
 
 export const setWithHash = ({ deployment }: Member, hash: string | undefined): MachineSet | undefined =>
   deployment.sets.find((set) => hashOfSet(set) === hash);

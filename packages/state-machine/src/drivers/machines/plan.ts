@@ -96,7 +96,10 @@ export function decisionsOf(context: StepContext): readonly Decision[] {
   if (!isOurs(context)) return [];
   // Until they are adopted, the pool seems to lack these machines.
   const adoptions = planAdoption(context.view);
-  return compatible(context, adoptions.length > 0 ? [...planDeletion(context), ...adoptions] : steps.flatMap((step) => step(context)));
+  if (adoptions.length > 0) return compatible(context, [...planDeletion(context), ...adoptions]);
+  const decisions: Decision[] = [];
+  for (const step of steps) for (const decision of step(context)) decisions.push(decision);
+  return compatible(context, decisions);
 }
 
 /**

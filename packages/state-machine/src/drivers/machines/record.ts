@@ -1,8 +1,6 @@
 import { type MachineDeployment, marks } from '@gardener-inplace/api';
-import { nameOf, parseJson } from '../../objects/helpers.js';
-import { recordUnreadable } from '../../objects/reasons.js';
+import { parseJson } from '../../objects/helpers.js';
 import { type PoolRecord, recordOf, wholeRecordOf } from '../../rollout/record/record.js';
-import type { PoolSnapshot } from './snapshot.js';
 
 /** The deployment that holds the pool's record: the first by name that is not being deleted. */
 export const recordHolder = (deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
@@ -24,13 +22,27 @@ export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefi
  * The slots of all records of a pool. A former holder's record counts until it is taken over. If two name the same node, the current
  * holder's entry wins.
  */
-export function poolRecordOf(deployments: readonly MachineDeployment[]): PoolRecord | undefined {
+export const poolRecordOf = (deployments: readonly MachineDeployment[]): PoolRecord | undefined => readRecords(deployments).record;
+
+/** The result of `poolRecordOf`, and the first deployment whose record cannot be read whole. */
+export function readRecords(deployments: readonly MachineDeployment[]) {
   const holder = recordHolder(deployments);
-  const former = formerHolders(deployments).flatMap((deployment) => readRecord(deployment) ?? []);
-  const own = holder === undefined ? undefined : readRecord(holder);
-  const [first] = own === undefined ? former : [own, ...former];
-  if (first === undefined) return undefined;
-  return { ...first, selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected) };
+  const former: PoolRecord[] = [];
+  let own: PoolRecord | undefined;
+  let damaged: MachineDeployment | undefined;
+  for (const deployment of deployments) {
+    const text = deployment.metadata?.annotations?.[marks.poolRecord];
+    if (text === undefined) continue;
+    const whole = wholeRecordOf(parseJson(text));
+    if (whole === undefined) damaged ??= deployment;
+    const found = whole ?? readRecord(deployment);
+    if (deployment === holder) own = found;
+    else if (found !== undefined) former.push(found);
+  }
+  const first = own ?? former[0];
+  if (first === undefined || former.length === 0) return { record: first, damaged };
+  const record: PoolRecord = { ...first, selected: Object.assign({}, ...former.map(({ selected }) => selected), own?.selected) };
+  return { record, damaged };
 }
 
 /** Deployments that still have a record although another one is the holder now. */
@@ -42,12 +54,3 @@ export function formerHolders(deployments: readonly MachineDeployment[]): readon
 /** The nodes in the records of a pool. They belong into its snapshot even if their machine has left the pool. */
 export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
   Object.keys(poolRecordOf(deployments)?.selected ?? {});
-
-/** Why no node starts if a record is there but cannot be read whole. machine-controller-manager reads none. */
-export function unreadableRecord({ deployments, leader }: PoolSnapshot) {
-  const isDamaged = (text: string | undefined): boolean => text !== undefined && wholeRecordOf(parseJson(text)) === undefined;
-  const found = deployments.find(
-    ({ metadata }) => leader !== 'machine-controller-manager' && isDamaged(metadata?.annotations?.[marks.poolRecord]),
-  );
-  return found && recordUnreadable(`the annotation ${marks.poolRecord} of MachineDeployment ${nameOf(found)}`);
-}

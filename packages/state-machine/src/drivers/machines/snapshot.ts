@@ -86,6 +86,8 @@ const facts = {
   leader: text,
 } as const satisfies Readonly<Record<string, Shape>>;
 
+const factEntries = Object.entries(facts) as readonly (readonly [keyof typeof facts, Shape])[];
+
 const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
 type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'otherNodes' | 'budgets'>;
 
@@ -162,9 +164,9 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
       budgets: budgets.objects,
       ...rest.values,
     },
-    [deployments, rest, machineSets, machines, nodes, otherNodes, pods, otherPods, budgets].flatMap(({ unreadable }) =>
-      unreadable.toSorted(byObject),
-    ),
+    [deployments, rest, machineSets, machines, nodes, otherNodes, pods, otherPods, budgets]
+      .filter(({ unreadable }) => unreadable.length > 0)
+      .flatMap(({ unreadable }) => unreadable.toSorted(byObject)),
     deployments.unreadable.some(({ path }) => !path.startsWith('status')),
   );
 }
@@ -174,8 +176,9 @@ const byObject = (a: Unreadable, b: Unreadable): number => Number(a.object > b.o
 function readFacts(found: Partial<SnapshotObjects>): { readonly values: object; readonly unreadable: readonly Unreadable[] } {
   const values: Record<string, unknown> = {};
   const unreadable: Unreadable[] = [];
-  for (const [name, shape] of Object.entries(facts)) {
-    const { value, problems } = readAs(found[name as keyof typeof facts], shape);
+  for (const [name, shape] of factEntries) {
+    if (found[name] === undefined) continue;
+    const { value, problems } = readAs(found[name], shape);
     if (value !== undefined) values[name] = value;
     for (const problem of problems) unreadable.push({ object: name, ...problem });
   }

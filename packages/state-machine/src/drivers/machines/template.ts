@@ -2,7 +2,8 @@ import { type MachineDeployment, type MachineSet, type MachineTemplate, marks, t
 import { fnv32a } from '../../objects/hash.js';
 import { readableMetadata } from '../../objects/read.js';
 
-export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean => identityOf(a) === identityOf(b);
+export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean =>
+  a.spec.class.name === b.spec.class.name && identityOf(a) === identityOf(b);
 
 /**
  * The fields whose change starts an update: labels (except the hash), annotations, provider ID and class. The node template and the machine
@@ -80,11 +81,12 @@ export const isGrowthOff = (set: MachineSet): boolean => set.metadata?.labels?.[
 function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
   if (typeof value === 'object' && value !== null) {
-    const members = Object.entries(value)
-      .map(([key, entry]) => [key, canonical(entry)] as const)
-      .filter(([, text]) => text !== 'null' && text !== '{}' && text !== '[]')
-      .sort(([a], [b]) => (a < b ? -1 : 1));
-    return `{${members.map(([key, text]) => `${JSON.stringify(key)}:${text}`).join(',')}}`;
+    let members = '';
+    for (const key of Object.keys(value).sort()) {
+      const text = canonical((value as Readonly<Record<string, unknown>>)[key]);
+      if (text !== 'null' && text !== '{}' && text !== '[]') members += `${members && ','}${JSON.stringify(key)}:${text}`;
+    }
+    return `{${members}}`;
   }
   return value === undefined ? 'null' : JSON.stringify(value);
 }

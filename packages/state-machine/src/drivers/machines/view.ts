@@ -18,7 +18,7 @@ import { type PoolRecord, type Slot, slotsOf } from '../../rollout/record/record
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/record/set-aside.js';
 import { controllerUidOf, isDeleted } from './ownership.js';
 import { isJustMoved } from './preserved.js';
-import { poolRecordOf, recordHolder } from './record.js';
+import { readRecords, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
 import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortedSnapshot } from './snapshot.js';
 import { hashOfSet, isSameTemplate, templateHashOf } from './template.js';
@@ -98,6 +98,8 @@ export interface PoolView {
   readonly holder: MachineDeployment | undefined;
   /** The merged records of the pool's deployments. */
   readonly record: PoolRecord | undefined;
+  /** @internal The first deployment whose record cannot be read whole. */
+  readonly damagedHolder?: MachineDeployment | undefined;
   /** The slots in the record or on the nodes, by node name. */
   readonly slots: ReadonlyMap<string, Slot>;
   /** Nodes that belong to no machine of the pool. */
@@ -144,14 +146,14 @@ export function viewPool(found: SnapshotInput): PoolView {
   for (const node of snapshot.nodes) nodes.set(node.metadata?.name ?? '', node);
   const machinesBySet = groupBy(snapshot.machines, (machine) => controllerUidOf(machine) ?? '');
   const deployments = snapshot.deployments.map((deployment) => viewDeployment(deployment, snapshot, nodes, machinesBySet));
-  const members = deployments.flatMap((deployment) => deployment.members);
+  const members = ([] as Member[]).concat(...deployments.map((deployment) => deployment.members));
   const memberNodes = new Set(members.map(({ node }) => node));
   const orphanedNodes = snapshot.nodes.filter((node) => !memberNodes.has(node));
   const holder = recordHolder(snapshot.deployments);
-  const record = poolRecordOf(snapshot.deployments);
-  const holders = members.flatMap(({ node, state, holdsSlot: holds, deployment }) =>
-    holds && node && state ? [{ node, marks: state.marks, target: deployment.hash }] : [],
-  );
+  const { record, damaged } = readRecords(snapshot.deployments);
+  const holders = members
+    .filter((member) => member.holdsSlot)
+    .map(({ node, state, deployment }) => ({ node: node!, marks: state!.marks, target: deployment.hash }));
   return {
     snapshot,
     deployments,
@@ -164,6 +166,7 @@ export function viewPool(found: SnapshotInput): PoolView {
     unreadable,
     holder,
     record,
+    damagedHolder: damaged,
     orphanedNodes,
     strays: orphanedNodes,
     slots: slotsOf(record, (name) => nodes.get(name), holders),

@@ -60,7 +60,13 @@ export function decideStarts(given: StartContext): Starts {
   const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
   return {
-    ...{ start, skipped, verdicts, calls, soaking, requeueAt, progress },
+    start,
+    skipped,
+    verdicts,
+    calls,
+    soaking,
+    requeueAt,
+    progress,
     reliesOn: withControlPlane(given, reliesOn, start),
     blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
     toStage: next.toStage,

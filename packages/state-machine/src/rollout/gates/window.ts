@@ -95,10 +95,14 @@ export const windowWait = (context: Context, progress: RolloutProgress, each: Su
 export function windowTurns(context: Context, progress: RolloutProgress, nodes: readonly RolloutNode[]) {
   const { fitsNone, blockerOf } = judgeWindows(context, progress);
   const isDue = wasTurnedAway(progress);
-  const refused = new Map(nodes.flatMap((each) => [blockerOf(each, isDue) ?? []].flat().map((blocker) => [each, blocker] as const)));
+  const refused = new Map<RolloutNode, BlockerOfPolicy>();
+  for (const each of nodes) {
+    const blocker = blockerOf(each, isDue);
+    if (blocker !== undefined) refused.set(each, blocker);
+  }
   const tooLong = nodes.filter(fitsNone);
   const startable = nodes.filter(({ node }) => !context.isBlocked?.(node));
-  const waits = startable.flatMap((each) => refused.get(each) ?? []);
+  const waits = startable.map((each) => refused.get(each)).filter((each) => each !== undefined);
   const passed = nodes.filter((each) => !refused.has(each));
   const opening = tooLong.filter((each) => !refused.has(each));
   return {

@@ -48,7 +48,13 @@ export function observe(given: StartContext): Observation {
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
   const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
-  return { ...tracking, tracks, context, recovery, progress: { ...progress, unseenSince, ...packTracks([...tracks.values()]) } };
+  return {
+    verdicts: tracking.verdicts,
+    tracks,
+    context,
+    recovery,
+    progress: { ...progress, unseenSince, ...packTracks([...tracks.values()]) },
+  };
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */

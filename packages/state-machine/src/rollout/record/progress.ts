@@ -218,11 +218,17 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
 
 const progressShape = object(fields, Object.keys(noProgress));
 
-/** The same progress always gives the same text. */
-export function formatProgress(progress: RolloutProgress): string {
-  const known = Object.fromEntries(Object.keys(fields).map((key) => [key, progress[key as keyof RolloutProgress]]));
-  return JSON.stringify({ ...known, running: progress.running.map(({ name, since, grace }) => ({ name, since, grace })) });
+const fieldNames = Object.keys(fields) as readonly (keyof RolloutProgress)[];
+
+/** The known fields in a fixed order, so that the same progress always gives the same JSON. */
+export function knownProgress(progress: RolloutProgress): object {
+  const known: Record<string, unknown> = {};
+  for (const key of fieldNames) if (progress[key] !== undefined) known[key] = progress[key];
+  known['running'] = progress.running.map(({ name, since, grace }) => ({ name, since, grace }));
+  return known;
 }
+
+export const formatProgress = (progress: RolloutProgress): string => JSON.stringify(knownProgress(progress));
 
 /** Undefined if the text is damaged. */
 export const parseProgress = (stored: string | undefined): RolloutProgress | undefined =>

@@ -1,7 +1,7 @@
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks } from '../../node/marks.js';
 import { nameOf } from '../../objects/helpers.js';
-import { formatProgress, readProgress, type RolloutProgress } from './progress.js';
+import { knownProgress, readProgress, type RolloutProgress } from './progress.js';
 import { readStall, type Stall } from './stall.js';
 
 /** A slot held by a node. */
@@ -42,7 +42,7 @@ export const formatRecord = ({ templateHash, selected, progress, stall }: PoolRe
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([node, { uid, target, since }]) => [node, { uid, target, since }]),
     ),
-    progress: progress && (JSON.parse(formatProgress(progress)) as unknown),
+    progress: progress && knownProgress(progress),
     stall,
   });
 

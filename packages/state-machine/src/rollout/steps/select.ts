@@ -78,8 +78,9 @@ const needsStarts = ({ record, nodes }: UpdateContext): boolean =>
   record?.progress !== undefined || nodes.some(({ phase }) => phase !== 'Idle');
 
 function nodesNamed<N extends RolloutNode>({ nodes }: Pool<N>, names: readonly string[]): readonly N[] {
-  const byName = new Map(names.length === 0 ? [] : nodes.map((each) => [each.name, each]));
-  return names.flatMap((name) => byName.get(name) ?? []);
+  if (names.length === 0) return [];
+  const byName = new Map(nodes.map((each) => [each.name, each]));
+  return names.map((name) => byName.get(name)).filter((each) => each !== undefined);
 }
 
 function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since: string): Grant<N> {

@@ -27,8 +27,11 @@ interface Counts {
 const countsOf = (replicas: number, running: number): Counts => ({ replicas, readyReplicas: running, availableReplicas: running });
 
 /** Counts that are usually 0. A 0 is written only if the status already has the field. */
-const rareCounts = (counts: Readonly<Record<string, number>>, status: object | undefined): Readonly<Record<string, number>> =>
-  Object.fromEntries(Object.entries(counts).filter(([key, count]) => count > 0 || (status !== undefined && key in status)));
+const rareCounts = (counts: Readonly<Record<string, number>>, status: object | undefined): Readonly<Record<string, number>> => {
+  const written: Record<string, number> = {};
+  for (const key in counts) if (counts[key]! > 0 || (status !== undefined && key in status)) written[key] = counts[key]!;
+  return written;
+};
 
 function setDecision(context: StepContext, deployment: DeploymentView, set: MachineSet): readonly Decision[] {
   const running = countOf(deployment.members, (member) => member.set === set && !member.isGoing && isRunning(member));
@@ -175,4 +178,4 @@ function mergeConditions(
 }
 
 const isSubset = (wanted: Readonly<Record<string, unknown>>, have: object | undefined): boolean =>
-  Object.entries(wanted).every(([key, value]) => (have as Readonly<Record<string, unknown>> | undefined)?.[key] === value);
+  Object.keys(wanted).every((key) => (have as Readonly<Record<string, unknown>> | undefined)?.[key] === wanted[key]);
