@@ -5,12 +5,16 @@ import { pathToFileURL } from 'node:url';
 import { typeScript } from './scripts/jest-typescript.mjs';
 import { isBundled } from './scripts/stages/bundle.mjs';
 import { packageNames, readJson, workspacesIn } from './scripts/stages/root.mjs';
+import { shortRunFlags } from './scripts/stages/v8-flags.mjs';
 
 const root = import.meta.dirname;
 const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
 
 // Programs that tests start reach nobody either: they inherit it.
 process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
+
+// Jest starts its workers with these.
+process.execArgv.push(...shortRunFlags);
 
 // Tests break programs on purpose, and those logs would only bury the report of a failure.
 delete process.env.GARDENER_INPLACE_LOGS;

@@ -4,6 +4,7 @@ import { checkGenerated } from './generate.mjs';
 import { jest } from './jest.mjs';
 import { inRoot } from './root.mjs';
 import { node, stage } from './stage.mjs';
+import { shortRunFlags } from './v8-flags.mjs';
 
 const bin = (name) => inRoot('node_modules', name);
 const script = (name) => node([inRoot('scripts', name)]);
@@ -12,16 +13,16 @@ const checks = [
   ['format', () => node([bin('oxfmt/bin/oxfmt'), '--check', '.'])],
   ['lint', () => node([bin('oxlint/bin/oxlint')])],
   ['floors', () => node([inRoot('tools/checks/floors/dist/main.js')])],
-  ['knip', () => node([bin('knip/bin/knip.js'), '--no-progress'])],
+  ['knip', () => node([...shortRunFlags, bin('knip/bin/knip.js'), '--no-progress'])],
   ['generated files', checkGenerated],
-  ['public API', () => node([inRoot('tools/checks/public-api/dist/main.js')])],
+  ['public API', () => node([...shortRunFlags, inRoot('tools/checks/public-api/dist/main.js')])],
   ['leaks', () => script('check-leaks.mjs')],
   ['references', () => script('check-references.mjs')],
 ];
 
 /** Starts at once, beside the other checks: it mostly waits for npm. The stage prints its output later, in one piece. */
 const startPackageCheck = () => {
-  const checked = execute(process.execPath, [inRoot('scripts/check-packages.mjs')]);
+  const checked = execute(process.execPath, [...shortRunFlags, inRoot('scripts/check-packages.mjs')]);
   return async () => {
     const { ok, stdout, stderr } = await checked;
     process.stdout.write(stdout + stderr);

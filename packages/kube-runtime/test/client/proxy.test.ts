@@ -13,6 +13,9 @@ import { nodes } from '../support/resources.js';
 import { json, startStubServer } from '../support/stub-server.js';
 import { until } from '../support/until.js';
 
+// Each connection to an https proxy parses all authorities. Node's own are enough here.
+process.env['SSL_CERT_FILE'] = '/no/such/file';
+
 const idToken = `${base64('{}')}.${base64('{"exp":4102444800}')}.x`;
 const exec = (command: string) => ({ exec: { command, apiVersion: 'client.authentication.k8s.io/v1' } });
 const pem = { clientCertificateData: certificates.clientOne, clientKeyData: certificates.clientOneKey };

@@ -19,6 +19,12 @@ const untilSelection = (pool: PoolDriver) => {
 
 const available = (pool: PoolDriver): number => viewPool(pool.world.snapshot()).members.filter(({ isAvailable }) => isAvailable).length;
 
+/** Neither a provider nor an agent has anything left to do. */
+const hasEnded = (pool: PoolDriver, nodes: number): boolean =>
+  pool.classes().length === nodes &&
+  pool.classes().every((name) => name === 'metal-v2') &&
+  Object.values(pool.phases()).every((phase) => phase === 'Idle');
+
 describe('slots of a pool of several deployments', () => {
   it.each([4, 6, 8])('of %i nodes none is away where only surge may cover for one: a surplus machine is spent once', (nodes) => {
     for (let seed = 0; seed < 40; seed += 1) {
@@ -26,8 +32,10 @@ describe('slots of a pool of several deployments', () => {
       let state = seed;
       const isLucky = (): boolean => (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;
       for (let round = 0; round < 100; round += 1) {
+        const written = pool.writes.length;
         pool.writeOnly(1_000);
         expect(available(pool)).toBeGreaterThanOrEqual(nodes);
+        if (pool.writes.length === written && hasEnded(pool, nodes)) break;
         if (isLucky()) pool.provideNodes();
         for (const [node, phase] of Object.entries(pool.phases())) if (phase === 'Ready' && isLucky()) pool.report(node, 'successful');
       }
