@@ -18,7 +18,7 @@ describe('virtual time', () => {
     expect(told).toEqual(['5 h: 5', '20 h: 20']);
   });
 
-  it('stands still while a call is under way', async () => {
+  it.each([0, 1100])('stands still while a call is under way, also if the process is paused for %i ms', async (pause) => {
     const cluster = await startTestCluster();
     const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'spec/1' });
     const time = createVirtualTime({ now: 0 });
@@ -27,6 +27,7 @@ describe('virtual time', () => {
     let answeredAt: number | undefined;
     void client.list(resources.nodes).then(() => (answeredAt = time.clock.now()));
     void sleep(time.clock, 1000);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
     await time.runUntil(() => answeredAt !== undefined);
     expect(answeredAt).toBe(0);
     await connection.close();

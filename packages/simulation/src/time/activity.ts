@@ -6,15 +6,25 @@ export interface Activity {
   observe(client: KubeClient): KubeClient;
   /** Whether a call is under way. Watches always are, and do not count. */
   isBusy(): boolean;
-  /** Since the last call began or ended, or the last event came. */
+  /** Since the last call began or ended, or the last event came. Ask often: a long gap counts as a pause of this process. */
   silenceMilliseconds(): number;
 }
+
+/** A process that gets no CPU cannot read an answer, so such a pause does not show that the server is silent. */
+const longestGapMilliseconds = 20;
 
 export function createActivity(): Activity {
   let underWay = 0;
   let last = performance.now();
+  let silence = 0;
   const note = (): void => {
     last = performance.now();
+    silence = 0;
+  };
+  const silenceMilliseconds = (): number => {
+    const before = last;
+    last = performance.now();
+    return (silence += Math.min(last - before, longestGapMilliseconds));
   };
   const noted = async <T>(call: Promise<T>): Promise<T> => {
     underWay += 1;
@@ -45,6 +55,6 @@ export function createActivity(): Activity {
       bind: (...call) => noted(client.bind(...call)),
     }),
     isBusy: () => underWay > 0,
-    silenceMilliseconds: () => performance.now() - last,
+    silenceMilliseconds,
   };
 }
