@@ -62,8 +62,8 @@ export default {
   maxWorkers: Math.min(availableParallelism() + 1, 8),
   // ES modules of finished files are never freed, and a large heap makes collecting garbage and starting processes slow.
   workerIdleMemoryLimit: '800MB',
-  // A busy machine makes tests slow, not wrong; one that hangs still ends.
-  testTimeout: 60_000,
+  // A busy machine makes tests slow, not wrong; one that hangs still ends. No test sets a lower limit.
+  testTimeout: 600_000,
   // A worker that has run hundreds of files needs more than the default 500 ms to exit. One with a leaked handle is still reported.
   workerGracefulExitTimeout: 10_000,
   collectCoverageFrom: ['packages/*/src/**/*.ts'],

@@ -62,19 +62,15 @@ describe('an object that can be created', () => {
     machinedeployments: (more) => ({ metadata: { name: 'a' }, spec: { replicas: 1, strategy, template, ...more } }),
   };
 
-  it.each(Object.entries(kinds))(
-    'can be edited: %s',
-    async (question, objectWith) => {
-      const outcomes: string[] = [];
-      const commas = [1000, 0.9 * mostEntries, 300_000, 450_000, 700_000].map((count) => ','.repeat(count));
-      for (const text of [...commas, 'a'.repeat(3_000_000), 'a'.repeat(4_000_000)]) {
-        const [created, edited] = [objectWith({ text }), objectWith({ text, more: 1 })];
-        outcomes.push((await ask(question, created)) === 200 ? `edit: ${await ask(question, edited, created)}` : 'refused');
-      }
-      expect(new Set(outcomes)).toEqual(new Set(['edit: 200', 'refused']));
-    },
-    60_000,
-  );
+  it.each(Object.entries(kinds))('can be edited: %s', async (question, objectWith) => {
+    const outcomes: string[] = [];
+    const commas = [1000, 0.9 * mostEntries, 300_000, 450_000, 700_000].map((count) => ','.repeat(count));
+    for (const text of [...commas, 'a'.repeat(3_000_000), 'a'.repeat(4_000_000)]) {
+      const [created, edited] = [objectWith({ text }), objectWith({ text, more: 1 })];
+      outcomes.push((await ask(question, created)) === 200 ? `edit: ${await ask(question, edited, created)}` : 'refused');
+    }
+    expect(new Set(outcomes)).toEqual(new Set(['edit: 200', 'refused']));
+  });
 
   it('is not counted again for a CloudProfile, whose old version no rule reads', async () => {
     const stored = profileWith({ text: ','.repeat(mostEntries + 1) });

@@ -28,7 +28,7 @@ it('rolls a pool together with planPool', async () => {
     }
   }
   expect(world.nodes().map(({ spec }) => spec?.unschedulable === true)).toEqual([false, false]);
-}, 60_000);
+});
 
 it('drops the remaining writes after a conflict', async () => {
   const eviction = await evictionOf('web');

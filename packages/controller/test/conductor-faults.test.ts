@@ -120,18 +120,14 @@ describe('a node that cannot be written to', () => {
       50,
       [expect.objectContaining({ reason: 'NodeUnwritable', note: expect.stringContaining('answer 422') })],
     ],
-  ])(
-    '%s',
-    async (_, duration, warnings) => {
-      const repair = denied('a');
-      await pool.start();
-      await pool.wait(minutes(duration));
-      repair();
-      await pool.until(hasEnded);
-      expect(pool.events.filter(({ type }) => type === 'Warning')).toEqual(warnings);
-    },
-    60_000,
-  );
+  ])('%s', async (_, duration, warnings) => {
+    const repair = denied('a');
+    await pool.start();
+    await pool.wait(minutes(duration));
+    repair();
+    await pool.until(hasEnded);
+    expect(pool.events.filter(({ type }) => type === 'Warning')).toEqual(warnings);
+  });
 
   it('keeps the alert on failing requests firing, whose range is 15 minutes', async () => {
     const attempts: number[] = [];
@@ -141,7 +137,7 @@ describe('a node that cannot be written to', () => {
     await pool.wait(minutes(55));
     const pauses = attempts.map((at, index) => (attempts[index + 1] ?? pool.clock.now()) - at);
     expect(Math.floor(Math.max(...pauses) / minutes(1))).toBe(10);
-  }, 60_000);
+  });
 
   it('frees its slot soon after its next status report', async () => {
     pool.cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: error(422) });

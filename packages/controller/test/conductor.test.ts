@@ -55,27 +55,23 @@ describe('Events', () => {
       pool.cluster.store.put(resources.pods, readyPod('web-2', 'b', 'web'));
       await runOften(policy);
       expect(ends()).toEqual(['NodeReleased a', completed]);
-    }, 60_000);
+    });
 
     it.each([
       ['no node is left', false],
       ['a held node is left', true],
-    ])(
-      'show once that the last soak is over, if %s',
-      async (_, isHeld) => {
-        const policy = { canary: 1, soak: '1h' };
-        const b = pool.cluster.store.get(resources.nodes, { name: 'b' });
-        const held = { ...b, metadata: { ...b?.metadata, annotations: { 'inplace.gardener.cloud/hold': '' } } };
-        if (isHeld) pool.cluster.store.put(resources.nodes, held);
-        else pool.put('b', {});
-        await updateA(policy);
-        await runOften(policy);
-        hoursLater = 2;
-        await runOften(policy);
-        expect(ends()).toEqual(['NodeReleased a', completed]);
-      },
-      60_000,
-    );
+    ])('show once that the last soak is over, if %s', async (_, isHeld) => {
+      const policy = { canary: 1, soak: '1h' };
+      const b = pool.cluster.store.get(resources.nodes, { name: 'b' });
+      const held = { ...b, metadata: { ...b?.metadata, annotations: { 'inplace.gardener.cloud/hold': '' } } };
+      if (isHeld) pool.cluster.store.put(resources.nodes, held);
+      else pool.put('b', {});
+      await updateA(policy);
+      await runOften(policy);
+      hoursLater = 2;
+      await runOften(policy);
+      expect(ends()).toEqual(['NodeReleased a', completed]);
+    });
   });
 });
 

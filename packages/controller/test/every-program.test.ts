@@ -2,10 +2,8 @@ import { setTimeout } from 'node:timers/promises';
 import { marks, type Node } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, describe, expect, it } from '@jest/globals';
 import { type AnyPool, eventsOf, programs, startAnyPool } from './any-program.js';
-
-jest.setTimeout(180_000);
 
 let pool: AnyPool;
 afterEach(() => pool.stop());

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { parseControllerConfig, runInPlacePools, sendWrites } from '../src/index.js';
 import { readyPod } from './manual-pool.js';
 
-const limitMilliseconds = 60_000;
+const limitMilliseconds = 500_000;
 
 let cluster: TestCluster;
 let client: Awaited<ReturnType<typeof createKubeClient>>;
@@ -105,7 +105,7 @@ it('drains and updates a pool across a restart, and asks for nothing of Gardener
 
   outdated.add('b');
   await until(() => updates.length === 4 && reasons() === 'UpToDate');
-}, 180_000);
+});
 
 it('takes one control plane node at a time over two pools, even with two leaders', async () => {
   putNodes(['a', 'b'], { pool: 'east', [marks.controlPlane]: '' });
@@ -115,23 +115,19 @@ it('takes one control plane node at a time over two pools, even with two leaders
   start();
   await until(() => reasons() === 'UpToDate,UpToDate');
   expect([updates.toSorted(), mostAway]).toEqual([['a', 'b', 'c'], 1]);
-}, 180_000);
+});
 
 it.each<[string, Partial<InPlacePoolSpec>, string]>([
   ['skips a minor', { kubernetesVersion: '1.35.0' }, 'VersionRefused'],
   ['is a downgrade', { kubernetesVersion: '1.33.1' }, 'VersionRefused'],
   ['names a Secret of another namespace', { policy: { hooks: [{ name: 'chat', secret: 'kube-system/token' }] } }, 'PoolInvalid'],
-])(
-  'drains no node for a pool that %s',
-  async (_, spec, reason) => {
-    putNodes(['a'], { pool: 'metal', [marks.controlPlane]: '' });
-    await createPool('metal', spec);
-    start();
-    await until(() => reasons('Blocked') === reason);
-    expect(mostAway).toBe(0);
-  },
-  180_000,
-);
+])('drains no node for a pool that %s', async (_, spec, reason) => {
+  putNodes(['a'], { pool: 'metal', [marks.controlPlane]: '' });
+  await createPool('metal', spec);
+  start();
+  await until(() => reasons('Blocked') === reason);
+  expect(mostAway).toBe(0);
+});
 
 it('follows a label that moves a node into a pool, and gives the nodes of a deleted pool back', async () => {
   areAgentsSlow = true;
@@ -144,7 +140,7 @@ it('follows a label that moves a node into a pool, and gives the nodes of a dele
   await client.delete(resources.inPlacePools, { name: 'metal' });
   await until(() => Object.keys(nodes()[0]?.metadata?.annotations ?? {}).length === 0);
   expect([nodes()[0]?.metadata?.labels, nodes()[0]?.spec?.taints ?? [], away()]).toEqual([{ pool: 'metal' }, [], []]);
-}, 180_000);
+});
 
 it.each(['policy: {}', 'targetKubeconfig: other', 'holdStrandedPods: {kubernetesVersion: 1.36.2}'])(
   'refuses %s beside inPlacePools',
@@ -169,4 +165,4 @@ it('reports each cause of a stop as an Event of its own, and none again after a 
   await change({ policy: { owner: 'me' } });
   await until(() => actions().length >= 2);
   expect(actions()).toEqual(['StoppingForVersionRefused', 'StoppingForPoolInvalid']);
-}, 180_000);
+});

@@ -66,4 +66,4 @@ it('a controller that is killed after any of its writes is followed by one that 
   }
   expect(writes).toBeGreaterThan(25);
   expect(pool.inVain).toEqual([]);
-}, 300_000);
+});

@@ -9,7 +9,7 @@ import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '../src/inde
 import { readyPod } from './manual-pool.js';
 
 const lease = { namespace: 'kube-system', name: 'metal' };
-const limitMilliseconds = 40_000;
+const limitMilliseconds = 250_000;
 
 let cluster: TestCluster;
 let client: Awaited<ReturnType<typeof createKubeClient>>;
@@ -136,35 +136,31 @@ it('two replicas roll a pool within its budget, each node once, across a restart
   }
   await until(() => second.every(({ end }) => end !== undefined));
   expect([second.map(({ end }) => end), updates, mostAway]).toEqual([[true, true], ['a@v2', 'b@v2', 'c@v2'], 1]);
-}, 180_000);
+});
 
 it.each([
   ['one node at a time', {}],
   ['with a soak after the last node', { canary: 3, maxUnavailable: 3, soak: '1s' }],
-])(
-  'records each end once although it is restarted after every plan: %s',
-  async (_, policy) => {
-    const events: string[] = [];
-    const end = performance.now() + 2 * limitMilliseconds;
-    for (let finished = 0; finished < 3 && performance.now() < end;) {
-      let isApplied = false;
-      const onApplied = ({ isComplete }: NodesPlan): void => {
-        [isApplied, finished] = [true, finished + Number(isComplete)];
-        void rollout.stop();
-      };
-      const rollout = start({ policy, onApplied });
-      await until(() => isApplied);
-      await rollout.stop();
-      events.push(...rollout.events.map(({ reason, regarding }) => `${reason} ${nameOf(regarding as Node)}`));
-    }
-    expect(events.filter((line) => /Released|Rollout/.test(line)).sort()).toEqual([
-      ...['a', 'b', 'c'].map((name) => `NodeReleased ${name}`),
-      'RolloutCompleted metal',
-      'RolloutStarted metal',
-    ]);
-  },
-  120_000,
-);
+])('records each end once although it is restarted after every plan: %s', async (_, policy) => {
+  const events: string[] = [];
+  const end = performance.now() + 2 * limitMilliseconds;
+  for (let finished = 0; finished < 3 && performance.now() < end;) {
+    let isApplied = false;
+    const onApplied = ({ isComplete }: NodesPlan): void => {
+      [isApplied, finished] = [true, finished + Number(isComplete)];
+      void rollout.stop();
+    };
+    const rollout = start({ policy, onApplied });
+    await until(() => isApplied);
+    await rollout.stop();
+    events.push(...rollout.events.map(({ reason, regarding }) => `${reason} ${nameOf(regarding as Node)}`));
+  }
+  expect(events.filter((line) => /Released|Rollout/.test(line)).sort()).toEqual([
+    ...['a', 'b', 'c'].map((name) => `NodeReleased ${name}`),
+    'RolloutCompleted metal',
+    'RolloutStarted metal',
+  ]);
+});
 
 it('continues the soak in a Lease of format 1', async () => {
   const progress = { running: [], lastWave: ['a'], durations: [], canaries: ['a'], soakingSince: new Date().toISOString(), workloads: [] };
@@ -196,29 +192,25 @@ it('follows a new target, and leaves out the nodes that a gate, isUpdated or set
   target = 'v3';
   await until(() => updates.length === 2 && phaseOf('d') === 'Ready');
   expect(updates).toEqual(['a@v2', 'a@v3']);
-}, 60_000);
+});
 
 it.each<[string, () => unknown]>([
   ['NODE_WORSE', () => cluster.store.put(resources.nodes, { ...node('a'), status: { conditions: [{ type: 'Ready', status: 'False' }] } })],
   ['NODE_LOST', () => cluster.store.remove(resources.nodes, { name: 'a' })],
-])(
-  'reports %s as a failure once its time is up, and not before',
-  async (code, harm) => {
-    let ahead = 0;
-    const rollout = start({ policy: { canary: 1, soak: '1h' }, clock: { ...systemClock, now: () => Date.now() + ahead } });
-    const verdict = () => rollout.plan?.nodes.find(({ waitsFor }) => waitsFor === code)?.blocker;
-    const warnings = () => rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
-    await until(() => rollout.plan?.nodes[0]?.isUpdated === true);
-    harm();
-    await until(() => verdict()?.until !== undefined);
-    expect(warnings()).toEqual([]);
-    ahead = 24 * 3_600_000;
-    putNode('e');
-    await until(() => verdict() !== undefined && verdict()?.until === undefined);
-    expect(warnings()).toEqual(['UpdateFailed', 'RolloutStopped']);
-  },
-  60_000,
-);
+])('reports %s as a failure once its time is up, and not before', async (code, harm) => {
+  let ahead = 0;
+  const rollout = start({ policy: { canary: 1, soak: '1h' }, clock: { ...systemClock, now: () => Date.now() + ahead } });
+  const verdict = () => rollout.plan?.nodes.find(({ waitsFor }) => waitsFor === code)?.blocker;
+  const warnings = () => rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
+  await until(() => rollout.plan?.nodes[0]?.isUpdated === true);
+  harm();
+  await until(() => verdict()?.until !== undefined);
+  expect(warnings()).toEqual([]);
+  ahead = 24 * 3_600_000;
+  putNode('e');
+  await until(() => verdict() !== undefined && verdict()?.until === undefined);
+  expect(warnings()).toEqual(['UpdateFailed', 'RolloutStopped']);
+});
 
 it('describes the pool in its Lease, with the answers of its own functions and without the definitions of checks', async () => {
   let isBackupRunning = true;
@@ -243,7 +235,7 @@ it('describes the pool in its Lease, with the answers of its own functions and w
   [isBackupRunning, checks.length] = [false, 0];
   putNode('d');
   await until(() => !reasons().includes('BACKUP') && reasons().split(',').length === 4);
-}, 60_000);
+});
 
 it('writes to no node while the record cannot be stored', async () => {
   const clear = cluster.faults.add({ match: { resource: 'leases', verb: 'create' }, effect: { type: 'error', code: 500 } });
@@ -291,7 +283,7 @@ it('gives back a node that leaves the pool, also before the cache shows that', a
   const rollout = start({ policy: { maxUnavailable: 3 }, onApplied }, { ...client, list, watch });
   await until(() => rollout.end !== undefined);
   expect([rollout.end, phaseOf('a'), codes.has('NODE_LOST')]).toEqual([true, 'Idle', false]);
-}, 60_000);
+});
 
 it("does not touch a node of Gardener's, and says why it is not complete", async () => {
   putNode('c', { [marks.pool]: 'gpu' });

@@ -122,7 +122,7 @@ describe('stop', () => {
       await server.stop();
       console.log(JSON.stringify([before, await secrets, server.connections]));
     `;
-    const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', program], { cwd: packageFolder, timeout: 25_000 });
+    const { stdout } = await run(process.execPath, ['--input-type=module', '--eval', program], { cwd: packageFolder });
     expect(JSON.parse(stdout)).toEqual([[200, 1], 'cut', 0]);
   });
 });

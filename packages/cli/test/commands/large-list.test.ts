@@ -1,8 +1,7 @@
-import { expect, it, jest } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { runCommand } from '../run-command.js';
 
 // A busy machine is no failure.
-jest.setTimeout(120_000);
 
 it('validates a list that is longer than a call takes arguments', async () => {
   const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: Array.from({ length: 200_000 }, () => 0) });

@@ -60,7 +60,7 @@ it('outlasts an outage, and ends when the last node is updated', async () => {
     expect.stringContaining('Complete'),
     [expect.stringContaining('waiting for pool workers'), expect.stringContaining('waiting for the API server')],
   ]);
-}, 150_000);
+});
 
 it.each([
   ['10:00', 'Blocked', 'FOREIGN_CORDON'],

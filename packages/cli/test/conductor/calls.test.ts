@@ -12,7 +12,6 @@ import { runCommand } from '../run-command.js';
 import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 const program = fileURLToPath(new URL('../../dist/bin.js', import.meta.url));
-const limitMilliseconds = 90_000;
 
 let shoot: ShootCluster;
 let server: Server;
@@ -56,82 +55,70 @@ async function nextRequest(): Promise<ServerResponse> {
   return response;
 }
 
-it(
-  'makes up the hook of a run that was killed, and reveals no address, query or credential',
-  async () => {
-    const data = { token: btoa('hidden-token'), url: btoa(`${url}/hidden-hook`) };
-    shoot.cluster.store.put(resources.secrets, { metadata: { namespace: 'ops', name: 'calls' }, data } as never);
-    const shown: unknown[] = [];
-    shoot.cluster.onWrite(({ after }) => void shown.push(after));
-    const file = await policyFile({
-      checks: [
-        { name: 'alerts', when: 'after', url: `${url}/hidden-base`, query: 'hidden_query', secret: 'ops/calls' },
-        { name: 'script', when: 'after', command: [process.execPath, '-e', 'console.log("hidden-output")'] },
-      ],
-      hooks: [{ name: 'chat', secret: 'ops/calls', timeout: '5m' }],
-    });
-    const killed = startRoll('--policy', file);
-    const printed = Promise.all([text(killed.stdout), text(killed.stderr)]);
-    await nextRequest();
-    killed.kill('SIGKILL');
-    shown.push(await printed, await shoot.run('explain a'), await shoot.run('status gpu -o json'));
-    expect([received.length, shoot.selections]).toEqual([1, []]);
+it('makes up the hook of a run that was killed, and reveals no address, query or credential', async () => {
+  const data = { token: btoa('hidden-token'), url: btoa(`${url}/hidden-hook`) };
+  shoot.cluster.store.put(resources.secrets, { metadata: { namespace: 'ops', name: 'calls' }, data } as never);
+  const shown: unknown[] = [];
+  shoot.cluster.onWrite(({ after }) => void shown.push(after));
+  const file = await policyFile({
+    checks: [
+      { name: 'alerts', when: 'after', url: `${url}/hidden-base`, query: 'hidden_query', secret: 'ops/calls' },
+      { name: 'script', when: 'after', command: [process.execPath, '-e', 'console.log("hidden-output")'] },
+    ],
+    hooks: [{ name: 'chat', secret: 'ops/calls', timeout: '5m' }],
+  });
+  const killed = startRoll('--policy', file);
+  const printed = Promise.all([text(killed.stdout), text(killed.stderr)]);
+  await nextRequest();
+  killed.kill('SIGKILL');
+  shown.push(await printed, await shoot.run('explain a'), await shoot.run('status gpu -o json'));
+  expect([received.length, shoot.selections]).toEqual([1, []]);
 
-    const next = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], { now: () => new Date() });
-    expect([next.code, next.stderr, next.stdout.match(/hook .* called.*/g)?.slice(0, 2)]).toEqual([
-      0,
-      '',
-      ['hook chat before node/a called: answered 200', 'hook chat after node/a called: answered 200'],
-    ]);
-    expect(received.filter((line) => !line.startsWith('/'))).toEqual([
-      'The update of node a in pool gpu is about to start. No other node is away.',
-      'The update of node a in pool gpu is about to start. No other node is away.',
-      'The update of node a in pool gpu has finished. No other node is away.',
-      'The update of node b in pool gpu is about to start. No other node is away.',
-      'The update of node b in pool gpu has finished. No other node is away.',
-    ]);
-    expect(JSON.stringify([shown, next])).not.toMatch(new RegExp(`hidden|${url}|console|ops/calls`));
-  },
-  limitMilliseconds,
-);
+  const next = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], { now: () => new Date() });
+  expect([next.code, next.stderr, next.stdout.match(/hook .* called.*/g)?.slice(0, 2)]).toEqual([
+    0,
+    '',
+    ['hook chat before node/a called: answered 200', 'hook chat after node/a called: answered 200'],
+  ]);
+  expect(received.filter((line) => !line.startsWith('/'))).toEqual([
+    'The update of node a in pool gpu is about to start. No other node is away.',
+    'The update of node a in pool gpu is about to start. No other node is away.',
+    'The update of node a in pool gpu has finished. No other node is away.',
+    'The update of node b in pool gpu is about to start. No other node is away.',
+    'The update of node b in pool gpu has finished. No other node is away.',
+  ]);
+  expect(JSON.stringify([shown, next])).not.toMatch(new RegExp(`hidden|${url}|console|ops/calls`));
+});
 
 it.each([
   ['SIGINT', 'a file'],
   ['SIGHUP', 'a file'],
   ['SIGTERM', 'stdin'],
-] as const)(
-  'ends a running command at %s, with the policy from %s',
-  async (signal, source) => {
-    const policy = { hooks: [{ name: 'slow', command: [process.execPath, '-e', `http.get('${url}')`], timeout: '5m' }] };
-    const roll = startRoll('--policy', source === 'stdin' ? '-' : await policyFile(policy));
-    roll.stdin.end(JSON.stringify(policy));
-    const response = await nextRequest();
-    roll.kill(signal);
-    const [exit] = await Promise.all([once(roll, 'exit'), once(response, 'close')]);
-    expect([exit, shoot.selections]).toEqual([[130, null], []]);
-  },
-  limitMilliseconds,
-);
+] as const)('ends a running command at %s, with the policy from %s', async (signal, source) => {
+  const policy = { hooks: [{ name: 'slow', command: [process.execPath, '-e', `http.get('${url}')`], timeout: '5m' }] };
+  const roll = startRoll('--policy', source === 'stdin' ? '-' : await policyFile(policy));
+  roll.stdin.end(JSON.stringify(policy));
+  const response = await nextRequest();
+  roll.kill(signal);
+  const [exit] = await Promise.all([once(roll, 'exit'), once(response, 'close')]);
+  expect([exit, shoot.selections]).toEqual([[130, null], []]);
+});
 
-it(
-  'waits for a check that only the record names, until a policy replaces it',
-  async () => {
-    const script = 'for (const line of "1234567") console.error("\\x1b" + line); process.exit(2)';
-    const file = await policyFile({ checks: [{ name: 'ceph', command: [process.execPath, '-e', script] }] });
-    const first = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], interruptAt('waiting: check ceph fails before a'));
-    expect(first.stderr).toMatch(/^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/);
-    expect((await shoot.run('explain a')).stdout).toContain('exited with 2');
+it('waits for a check that only the record names, until a policy replaces it', async () => {
+  const script = 'for (const line of "1234567") console.error("\\x1b" + line); process.exit(2)';
+  const file = await policyFile({ checks: [{ name: 'ceph', command: [process.execPath, '-e', script] }] });
+  const first = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], interruptAt('waiting: check ceph fails before a'));
+  expect(first.stderr).toMatch(/^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/);
+  expect((await shoot.run('explain a')).stdout).toContain('exited with 2');
 
-    const second = await shoot.run('roll gpu --yes', interruptAt('run kubectl inplace roll with --policy'));
-    expect([second.code, shoot.selections]).toEqual([130, []]);
-    expect(second.stderr).toContain('(check ceph); run this command again with --policy');
+  const second = await shoot.run('roll gpu --yes', interruptAt('run kubectl inplace roll with --policy'));
+  expect([second.code, shoot.selections]).toEqual([130, []]);
+  expect(second.stderr).toContain('(check ceph); run this command again with --policy');
 
-    const third = await shoot.run(['roll', 'gpu', '--yes', '--policy', await policyFile({})]);
-    expect(third).toMatchObject({ code: 0, stdout: expect.not.stringContaining('ceph') });
-    expect(third.stderr).toMatch(/^warning: --policy drops checks or hooks of the running rollout \(check ceph\);.*\n$/);
-  },
-  limitMilliseconds,
-);
+  const third = await shoot.run(['roll', 'gpu', '--yes', '--policy', await policyFile({})]);
+  expect(third).toMatchObject({ code: 0, stdout: expect.not.stringContaining('ceph') });
+  expect(third.stderr).toMatch(/^warning: --policy drops checks or hooks of the running rollout \(check ceph\);.*\n$/);
+});
 
 it.each([
   'roll gpu --dry-run=client',
@@ -147,22 +134,18 @@ it.each([
   if (line.startsWith('roll')) expect(stderr + stdout).toMatch(/leaves out check ceph.*hook chat\n.*node\/a selected/);
 });
 
-it(
-  'prints the hooks of a node, and nothing about checks that pass',
-  async () => {
-    const file = await policyFile({ checks: [{ name: 'ceph', url }], hooks: [{ name: 'chat', url }] });
-    const { stdout } = await shoot.run(['roll', 'gpu', '--yes', '--policy', file]);
-    expect(stdout.match(/(?<=Z )(?!pool).*\ba\b.*/g)).toEqual([
-      'waiting: waiting for hook chat before a',
-      'hook chat before node/a called: answered 200',
-      'node/a selected',
-      'waiting: waiting for hook chat after a',
-      'hook chat after node/a called: answered 200',
-      'node/a updated in 0s',
-    ]);
-  },
-  limitMilliseconds,
-);
+it('prints the hooks of a node, and nothing about checks that pass', async () => {
+  const file = await policyFile({ checks: [{ name: 'ceph', url }], hooks: [{ name: 'chat', url }] });
+  const { stdout } = await shoot.run(['roll', 'gpu', '--yes', '--policy', file]);
+  expect(stdout.match(/(?<=Z )(?!pool).*\ba\b.*/g)).toEqual([
+    'waiting: waiting for hook chat before a',
+    'hook chat before node/a called: answered 200',
+    'node/a selected',
+    'waiting: waiting for hook chat after a',
+    'hook chat after node/a called: answered 200',
+    'node/a updated in 0s',
+  ]);
+});
 
 it('says at Ctrl-C that the hooks after a running update are left to the next run', async () => {
   shoot.onSelected = () => undefined;

@@ -25,12 +25,8 @@ it.each([
   ['select a b c --yes', 0, ['a', 'b', 'c']],
   ['drain-check gpu --fail-on disrupts', 1, []],
   ['status --watch', 0, []],
-])(
-  'when its reader is gone, %s exits with %i and has selected %j',
-  async (line, code, selections) => {
-    shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec: { nodeName: 'c' } });
-    shoot.onSelected = () => undefined;
-    expect([await withoutReader(line), shoot.selections]).toEqual([code, selections]);
-  },
-  60_000,
-);
+])('when its reader is gone, %s exits with %i and has selected %j', async (line, code, selections) => {
+  shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec: { nodeName: 'c' } });
+  shoot.onSelected = () => undefined;
+  expect([await withoutReader(line), shoot.selections]).toEqual([code, selections]);
+});

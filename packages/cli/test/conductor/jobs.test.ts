@@ -41,14 +41,10 @@ it('closes the node, and selects it once its job has ended', async () => {
   expect([(await shoot.run('roll gpu --yes', { stdout })).code, atSelection]).toEqual([0, [[dedicated, ownTaint]]]);
 });
 
-it.each(['SIGINT', 'SIGTERM'] as const)(
-  'opens the node at %s',
-  async (signal) => {
-    expect([await stopped(signal), taints(), shoot.selections]).toEqual([130, [dedicated], []]);
-    expect((await shoot.run('status gpu')).stdout).not.toContain('closed to new pods by');
-  },
-  60_000,
-);
+it.each(['SIGINT', 'SIGTERM'] as const)('opens the node at %s', async (signal) => {
+  expect([await stopped(signal), taints(), shoot.selections]).toEqual([130, [dedicated], []]);
+  expect((await shoot.run('status gpu')).stdout).not.toContain('closed to new pods by');
+});
 
 it('after a kill, status shows the closed node, and the next run opens it if it is not wanted', async () => {
   expect([await stopped('SIGKILL'), taints()]).toEqual([null, [dedicated, ownTaint]]);
@@ -56,7 +52,7 @@ it('after a kill, status shows the closed node, and the next run opens it if it 
   await shoot.run('hold a');
   expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 3, stdout: expect.stringContaining('node/a opened to new pods') });
   expect(taints()).toEqual([dedicated]);
-}, 60_000);
+});
 
 it('opens a node that has left the pool', async () => {
   shoot.cluster.store.put(resources.nodes, { metadata: { name: 'gone' }, spec: { taints: [ownTaint] } });
@@ -69,7 +65,7 @@ it('says so if it cannot open the node', async () => {
   signal?.addEventListener('abort', () => shoot.cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500 } }));
   const { stderr } = await shoot.run('roll gpu --yes', { signal: signal!, stdout: stdout! });
   expect(stderr).toContain('nodes of pool gpu may still be closed');
-}, 60_000);
+});
 
 it('warns once and goes on if it may not close nodes', async () => {
   const match = { verb: 'patch', resource: 'nodes' } as const;
@@ -78,7 +74,7 @@ it('warns once and goes on if it may not close nodes', async () => {
   const stdout = { write: (line: string) => line.includes('has its turn') && ((minutes = 60), putJob('Pending')) };
   const { code, stderr } = await shoot.run('roll gpu --yes', { stdout, now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)) });
   expect([code, shoot.selections, stderr.match(/may not close node a/g)?.length]).toEqual([0, ['a'], 1]);
-}, 60_000);
+});
 
 it.each(['client', 'server'])('closes nothing with --dry-run=%s', async (mode) => {
   expect([(await shoot.run(`roll gpu --dry-run=${mode}`)).stdout, taints()]).toEqual([expect.stringContaining(closing), [dedicated]]);

@@ -107,7 +107,7 @@ it('says once that a pool is stuck, goes on waiting, and ends when it is done', 
   };
   const { code } = await shoot.run('roll gpu --yes', { stdout: { write }, now: () => new Date(now) });
   expect([code, stdout.match(/needs a person/g)?.length, shoot.selections.length]).toEqual([0, 1, 2]);
-}, 60_000);
+});
 
 it('leaves held nodes out of the question', async () => {
   await shoot.run('hold a');

@@ -51,7 +51,7 @@ it('roll warns once and goes on if it may not ask nodes to stage, but leaves a n
   shoot.cluster.onWrite(() => requestOf('b') !== undefined && interrupt.abort());
   const { stderr } = await shoot.run('roll gpu --yes', { signal: interrupt.signal });
   expect([shoot.selections, stderr.match(/may not ask node b to stage.*apply the manifests again/g)?.length]).toEqual([['b'], 1]);
-}, 60_000);
+});
 
 it.each([
   ['status', 'staging in pool gpu: 1 failed, 1 staging; requested by gardener-inplace on b'],

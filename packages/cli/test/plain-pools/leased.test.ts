@@ -54,7 +54,7 @@ describe('a pool under runNodeRollout with a failed node', () => {
     await send('m1', 'attempt-started');
     await send('m1', 'update-failed');
     await roll(({ decisions }) => decisions.length === 0);
-  }, 60_000);
+  });
 
   it('is shown and steered, and the other commands say why they do not apply', async () => {
     const cases = [
@@ -82,28 +82,24 @@ describe('a pool under runNodeRollout with a failed node', () => {
       expect([line, outcome.code, stdout + stderr]).toEqual([line, code, expect.stringContaining(text)]);
     }
     await untilReady();
-  }, 60_000);
+  });
 
   it.each([
     ['as its commands are printed', {}],
     ['and the failure is removed too', { [marks.updateResult]: null }],
-  ])(
-    "is updated again after a retry by Gardener's manual, %s",
-    async (_, labels) => {
-      const value = { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate', message: 'Retrying failed in-place update' };
-      const body = [{ op: 'add', path: '/status/conditions/-', value }];
-      await client.patch(resources.nodes, { name: 'm1' }, { type: 'merge', body: { metadata: { labels } } });
-      await client.patch(resources.nodes, { name: 'm1' }, { type: 'json', body } as never, { subresource: 'status' });
-      await roll(({ decisions }) => decisions.length === 0);
-      expect([phaseOf('m1'), landscape.node('m1').status?.conditions?.length]).toEqual(['Ready', 2]);
-      // The request is used up, so a second failure stays.
-      await send('m1', 'attempt-started');
-      await send('m1', 'update-failed');
-      await roll(({ decisions }) => decisions.length === 0);
-      expect(phaseOf('m1')).toBe('Failed');
-    },
-    60_000,
-  );
+  ])("is updated again after a retry by Gardener's manual, %s", async (_, labels) => {
+    const value = { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate', message: 'Retrying failed in-place update' };
+    const body = [{ op: 'add', path: '/status/conditions/-', value }];
+    await client.patch(resources.nodes, { name: 'm1' }, { type: 'merge', body: { metadata: { labels } } });
+    await client.patch(resources.nodes, { name: 'm1' }, { type: 'json', body } as never, { subresource: 'status' });
+    await roll(({ decisions }) => decisions.length === 0);
+    expect([phaseOf('m1'), landscape.node('m1').status?.conditions?.length]).toEqual(['Ready', 2]);
+    // The request is used up, so a second failure stays.
+    await send('m1', 'attempt-started');
+    await send('m1', 'update-failed');
+    await roll(({ decisions }) => decisions.length === 0);
+    expect(phaseOf('m1')).toBe('Failed');
+  });
 });
 
 describe('a pool that its program finds up to date', () => {

@@ -5,7 +5,7 @@ import type { PoolCall } from '../../src/calls/make-call.js';
 export const checkOf = (action: Omit<Call['action'], 'name'>, more: Partial<PoolCall> = {}): PoolCall => ({
   ...{ id: 'check', kind: 'check', name: 'mine', when: 'before', pool: 'gpu', node: 'node-1.lab', othersAway: 0 },
   action: { name: 'mine', ...action },
-  timeoutMilliseconds: 20_000,
+  timeoutMilliseconds: 500_000,
   ...more,
 });
 

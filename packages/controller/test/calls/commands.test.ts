@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { expect, it } from '@jest/globals';
+import { expect, it, jest } from '@jest/globals';
+import { createManualClock, systemClock } from '@gardener-inplace/kube-runtime';
 import { makeCall, type PoolCall } from '../../src/calls/make-call.js';
 import { checkOf, never, withSecret } from './call.js';
 
@@ -48,23 +49,22 @@ it.each([
   ['at the timeout', 'timed out after 8s'],
   ['at a shutdown', 'was cancelled'],
   ['when it ends', 'exited with 0'],
-])(
-  'kills what a command has started %s',
-  async (moment, detail) => {
-    const server = createServer();
-    await once(server.listen(0, '127.0.0.1'), 'listening');
-    // The connection lasts as long as the grandchild, which ignores SIGTERM.
-    const grandchild = `process.on('SIGTERM', () => {}); net.connect(${(server.address() as AddressInfo).port}, '127.0.0.1', () => process.send(1))`;
-    const child = `child_process.spawn(process.execPath, ['-e', process.argv[1]], { stdio: [0, 1, 2, 'ipc'] })
+])('kills what a command has started %s', async (moment, detail) => {
+  const server = createServer();
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  // The connection lasts as long as the grandchild, which ignores SIGTERM.
+  const grandchild = `process.on('SIGTERM', () => {}); net.connect(${(server.address() as AddressInfo).port}, '127.0.0.1', () => process.send(1))`;
+  const child = `child_process.spawn(process.execPath, ['-e', process.argv[1]], { stdio: [0, 1, 2, 'ipc'] })
       .on('message', () => ${moment === 'when it ends'} && process.exit(0))`;
-    const shutdown = new AbortController();
-    const answer = makeCall(checkOf(script(child, grandchild), { timeoutMilliseconds: 8000 }), caller, shutdown.signal);
-    const [socket] = (await once(server, 'connection')) as [Socket];
-    const closed = new Promise((resolve) => socket.on('error', resolve).on('close', resolve).resume());
-    if (moment === 'at a shutdown') shutdown.abort();
-    expect(await answer).toMatchObject({ detail });
-    await closed;
-    server.close();
-  },
-  30_000,
-);
+  const shutdown = new AbortController();
+  const clock = createManualClock();
+  jest.spyOn(systemClock, 'startTimer').mockImplementationOnce((...timer) => clock.startTimer(...timer));
+  const answer = makeCall(checkOf(script(child, grandchild), { timeoutMilliseconds: 8000 }), caller, shutdown.signal);
+  const [socket] = (await once(server, 'connection')) as [Socket];
+  const closed = new Promise((resolve) => socket.on('error', resolve).on('close', resolve).resume());
+  if (moment === 'at the timeout') await clock.advance(8000);
+  if (moment === 'at a shutdown') shutdown.abort();
+  expect(await answer).toMatchObject({ detail });
+  await closed;
+  server.close();
+});

@@ -73,7 +73,7 @@ describe('an HTTP check', () => {
       jest.spyOn(systemClock, 'now').mockReturnValue(Date.now() + 3_600_000);
       response.end();
     };
-    expect(await ask(checkOf({ url: endpoint.url }))).toBe('fails: timed out after 20s');
+    expect(await ask(checkOf({ url: endpoint.url }, { timeoutMilliseconds: 20_000 }))).toBe('fails: timed out after 20s');
   });
 
   it('does not name the address that it cannot reach', async () => {

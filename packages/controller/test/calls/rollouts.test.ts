@@ -64,7 +64,7 @@ describe('a controller', () => {
     const exposed = await metrics.text();
     expect(exposed).toContain(`gardener_inplace_calls_total{pool="${namespace}/pool",kind="hook",name="chat",result="success"} 4`);
     expect(JSON.stringify([shown, exposed])).not.toMatch(new RegExp(`hidden|${endpoint.url}`));
-  }, 120_000);
+  });
 
   it('calls no hook that it could not store, and ends its call when it loses the leadership', async () => {
     pool = await startVirtualPool({ replicas: 1, maxUnavailable: 1, rebootMilliseconds: [60_000] });
@@ -95,7 +95,7 @@ describe('a controller', () => {
     stopping.abort();
     await running;
     expect([endpoint.received.length, pool.nodes().filter(({ spec }) => spec?.unschedulable)]).toEqual([1, []]);
-  }, 120_000);
+  });
 });
 
 describe('a pool without Machines', () => {
@@ -117,14 +117,14 @@ describe('a pool without Machines', () => {
     await pool.until(() => pool.end !== undefined);
     expect([pool.end, [...new Set(hooks())]]).toEqual(['done', ['gpu a before', 'gpu a updated', 'gpu b before', 'gpu b updated']]);
     expect(answers.slice(2, 4)).toEqual(['chat b answered 200', 'chat b answered 500']);
-  }, 120_000);
+  });
 
   it('ends with the error that onAnswer throws', async () => {
     const onAnswer = (): never => {
       throw new Error('mine');
     };
     await expect(runConductor({ target: pool.client, pool: 'gpu', policy: policyOf(), onAnswer }, never)).rejects.toThrow('mine');
-  }, 60_000);
+  });
 
   it.each(['client', 'server'] as const)('gets no call from a dry run on the %s', async (dryRun) => {
     await runConductor({ target: pool.client, pool: 'gpu', policy: policyOf(), dryRun }, never);
@@ -144,7 +144,7 @@ describe('a pool without Machines', () => {
     const lease = { namespace: 'kube-system', name: 'metal' };
     await runNodeRollout({ client: pool.client, labels: { pool: 'metal' }, lease, target: 'v2', policy: policyOf() }, stopping.signal);
     expect([before, payloads()]).toMatchObject([['/hidden-check', '/hidden-hook'], [{ pool: 'metal', node: 'plain', target: 'v2' }]]);
-  }, 60_000);
+  });
 });
 
 const policy = { hooks: [{ name: 'noout', command: ['ceph', 'osd', 'set', 'noout'] }] };

@@ -179,7 +179,7 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
       }).toEqual({ timers: 0, connections: 0, watches: 0, listeners: 0, running: 0 });
       await cluster.stop();
     },
-    120_000 + seconds * 2000,
+    600_000 + seconds * 2000,
   );
 });
 

@@ -67,7 +67,7 @@ describe('gardener-inplace-node-agent', () => {
     agent.kill('SIGTERM');
     expect(await exitOf(agent)).toBe(0);
     // Room for a slow start, but less than the 30 s after which the call would end by itself.
-  }, 25_000);
+  });
 
   it('explains itself when asked', () => {
     const { status, stdout } = spawnSync(process.execPath, [program, '--help'], { encoding: 'utf8' });

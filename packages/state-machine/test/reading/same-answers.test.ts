@@ -50,21 +50,17 @@ const answers = {
 } as const satisfies Record<string, readonly [Omit<PodQuestion, 'now'>, unknown]>;
 
 describe('the pods that a question needs', () => {
-  it.each(Object.entries(answers))(
-    'give %s as all pods do',
-    async (_, [question, answer]) => {
-      const numRuns = Number(process.env['RUNS'] ?? 200);
-      let partial = 0;
-      const property = fc.asyncProperty(worlds, async (world) => {
-        fc.pre(question.about !== 'reasons' || !isLongAfterUpdate(world));
-        const server = podServer(world.pods, { ...world, ...world.objects });
-        const pods = await readNeededPods(world.objects, { ...question, now }, server.source);
-        expect(answer(world, pods)).toEqual(answer(world, world.pods));
-        partial += Number(!server.hasListedAll());
-      });
-      await fc.assert(property, { numRuns, endOnFailure: true });
-      expect(partial).toBeGreaterThan(numRuns / 2);
-    },
-    300_000,
-  );
+  it.each(Object.entries(answers))('give %s as all pods do', async (_, [question, answer]) => {
+    const numRuns = Number(process.env['RUNS'] ?? 200);
+    let partial = 0;
+    const property = fc.asyncProperty(worlds, async (world) => {
+      fc.pre(question.about !== 'reasons' || !isLongAfterUpdate(world));
+      const server = podServer(world.pods, { ...world, ...world.objects });
+      const pods = await readNeededPods(world.objects, { ...question, now }, server.source);
+      expect(answer(world, pods)).toEqual(answer(world, world.pods));
+      partial += Number(!server.hasListedAll());
+    });
+    await fc.assert(property, { numRuns, endOnFailure: true });
+    expect(partial).toBeGreaterThan(numRuns / 2);
+  });
 });

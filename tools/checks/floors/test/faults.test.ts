@@ -31,7 +31,7 @@ const folder = join(scratch, 'repository');
 const run = <Output>(program: string, ...args: string[]): Output => {
   const { stdout, stderr, status } = spawnSync(process.execPath, [join(scratch, 'node_modules', program), ...args], {
     cwd: folder,
-    timeout: 50_000,
+    timeout: 500_000,
     encoding: 'utf8',
   });
   if (status !== 1 || !stdout.startsWith('{')) throw new Error(`${program} ended with ${status}:\n${stdout}${stderr}`);

@@ -1,9 +1,8 @@
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, describe, expect, it } from '@jest/globals';
 import { until } from '@gardener-inplace-tools/cluster/until';
 import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
 
 // On two busy cores, the start of 15 agents alone can take a minute.
-jest.setTimeout(180_000);
 
 let quickstart: QuickstartProcess;
 afterEach(() => quickstart.dispose());

@@ -37,5 +37,5 @@ describe('examples/custom-controller', () => {
     } finally {
       await cluster.stop();
     }
-  }, 180_000);
+  });
 });

@@ -1,4 +1,4 @@
-import { expect, it, jest } from '@jest/globals';
+import { expect, it } from '@jest/globals';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { connect } from '../../src/server-conformance/rows/both-servers.js';
 import { deletes } from '../../src/server-conformance/rows/deletes.js';
@@ -12,7 +12,6 @@ import type { Session } from '../../src/server-conformance/session/session.js';
 import { recordWrites } from '../../src/server-conformance/written/record-writes.js';
 
 // A busy machine is no failure.
-jest.setTimeout(240_000);
 
 const serverOf = (cluster: TestCluster): Server => ({
   name: 'test-cluster',
