@@ -72,7 +72,7 @@ interface Place {
   readonly write: (annotations: Readonly<Record<string, string>>) => Write;
 }
 
-/** A manual pool has two places if the controller follows the node too: the conductor's Lease comes first. */
+/** A manual pool with Machines has two places: the Lease for a conductor, and then a MachineDeployment for our controller. */
 function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnapshot['lease']): readonly Place[] {
   const view = 'snapshot' in pool ? viewPool(pool.snapshot) : undefined;
   const nodes = 'snapshot' in pool ? view!.snapshot.nodes : pool.members.map(({ node }) => node);
@@ -90,7 +90,7 @@ function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnap
   const write: Place['write'] = (annotations) => deploymentPatch(holder, { metadata: { annotations } });
   const ofDeployment = { ...known, holders: [holder.metadata], progress: view.record?.progress, write };
   if (view.isAuto) return [ofDeployment];
-  return noted !== undefined || view.record?.progress?.tracked?.some((track) => track.name === name) ? [ofLease, ofDeployment] : [ofLease];
+  return noted === undefined && view.snapshot.leader === 'machine-controller-manager' ? [ofLease] : [ofLease, ofDeployment];
 }
 
 /** A node that two pools select keeps both from completing, so either may set it aside. */

@@ -13,6 +13,9 @@ export class Controlled extends Rollout {
     this.control = { deployments, machineSets, machines };
   }
 
+  /** The Lease in which a manual pool has its nodes set aside for a conductor. */
+  private decisions: { readonly metadata?: ObjectMeta } | undefined;
+
   /** With the pods as the controller caches them. */
   snapshot(): PoolSnapshot {
     const { nodes, otherNodes, replicas, budgets, answers, blockers } = this;
@@ -62,7 +65,12 @@ export class Controlled extends Rollout {
 
   setAside(name: string, decision: SetAside | undefined): string | undefined {
     const pool = { namespace: 'shoot', name: 'gpu', snapshot: this.snapshot() };
-    return this.decide(library.setAsideWrite(pool, name, decision, { now: this.time() }));
+    const ask = () => library.setAsideWrite(pool, name, decision, { now: this.time(), lease: this.decisions });
+    const first = ask();
+    const write = first.ok ? first.value : undefined;
+    if (write?.resource.kind !== 'Lease' || !('body' in write)) return this.decide(first);
+    this.decisions = mergePatch(this.decisions, write.body) as typeof this.decisions;
+    return this.decide(ask());
   }
 
   record(): string {

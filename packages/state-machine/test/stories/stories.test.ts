@@ -10,7 +10,7 @@ const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {
   for (const kind of everyKind.filter((each) => !isAffected(each, story.notFor)))
-    (story.faulty?.includes(kind) ? it.failing : it)(kind, () => {
+    it(kind, () => {
       expect(tell(story, kind)).toEqual(expectedOf(story, kind));
     });
 });

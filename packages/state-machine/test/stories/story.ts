@@ -31,8 +31,6 @@ export interface Story {
   readonly size?: number;
   /** The difference whose kinds have no such feature. */
   readonly notFor?: string;
-  /** Kinds that fail this story for no good reason. Their tests fail once the fault is fixed: remove them here then. */
-  readonly faulty?: readonly Kind[];
   readonly steps: readonly Step[];
   /** A phrase that the reports have after the first step. */
   readonly says?: string;

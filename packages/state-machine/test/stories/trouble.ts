@@ -38,9 +38,6 @@ function damaged(damage: (text: string) => string) {
   };
 }
 
-/** `setAsideWrite` stores the decision in the conductor's Lease, which `planPool` does not read. */
-const ignoreSetAside = ['manual Machines'] as const;
-
 export const trouble: readonly Story[] = [
   {
     title: 'a failed node keeps its slot until it is retried',
@@ -80,7 +77,6 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'the rollout goes on without a failed node that is set aside',
-    faulty: ignoreSetAside,
     steps: [
       [fails(first), '1 → stopped by FAILED'],
       [setAside(first, 'repair'), '2 3 → done without 1'],
@@ -88,7 +84,6 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'a node that is down and set aside takes no slot, and is updated once that is undone',
-    faulty: ignoreSetAside,
     steps: [
       [inTurn(changes(first, notReady), setAside(first, 'repair')), '2 3 → done without 1'],
       [inTurn(changes(first, isReady), (pool) => pool.setAside(first, undefined)), '1 → done'],
@@ -114,7 +109,6 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'a pool is not complete while its last node is worse, unless that is accepted',
-    faulty: ignoreSetAside,
     size: 1,
     steps: [
       [comesBack(first, gpus('7')), '1 → rolling: 1 NODE_WORSE'],
@@ -173,8 +167,6 @@ export const trouble: readonly Story[] = [
   },
   {
     title: 'a healthy canary that is scaled down is replaced by another',
-    // They count it as lost, because it is not ready for a moment before its Node is deleted.
-    faulty: ['planNodes', 'InPlacePool'],
     policy: { maxUnavailable: 2, canary: 1, soak: '20m' },
     size: 4,
     notFor: 'schedule',

@@ -1,5 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
@@ -65,7 +66,10 @@ function adopt(context: StartContext, { canaries }: RolloutProgress, stored: rea
       : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state, ...roleOf(found) };
   const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
   const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
-  const down = context.nodes.filter(({ state, isOfThisRollout, node }) => state === 'done' && isOfThisRollout === true && !isReady(node));
+  const down = context.nodes.filter(
+    ({ state, isOfThisRollout, node }) =>
+      state === 'done' && isOfThisRollout === true && !isReady(node) && whyBeingRemoved(node) === undefined,
+  );
   const room = maximumDown - stored.filter(({ state }) => state === 'unhealthy' || state === 'lost-later').length;
   const adopted = [
     ...unknown(back).map((found) => trackOf(found, 'back')),
