@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 
 const patterns = [
-  // A letter and a number. The ids in docs/rules.md and the numbered lines of docs/maintainers/conventions.md can be looked up.
+  // A letter and a number. The ids in docs/rules.md and the topics of docs/maintainers/conventions.md can be looked up.
   /(?<![\w%\\/+=.}$-])(?:[ABCDHLNPSVWX]\d\d|[HW]\d|(?:[CDEFHPST]|MT)-\d\d)[a-z]?(?![\w+=-]|[ ,.:]\d)/,
   /\b(?:traps?|holes?|field reports?) \(?[A-Z]?-?\d/i,
   // A section of a document that is not in this repository.
