@@ -89,7 +89,7 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly failureBudget?: IntOrString;
   /**
    * Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node
-   * that a person selects. Default: no limit. No effect for plain nodes.
+   * that a person selects. Default: no limit. No effect for automatic pools.
    */
   readonly manualMaximumParallel?: number;
   /**

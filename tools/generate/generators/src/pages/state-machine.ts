@@ -73,13 +73,27 @@ const renderPhases = (): string =>
     '',
   ].join('\n');
 
-const headings = { person: 'A person has to act', wait: 'The wait can end by itself', none: 'Nothing is pending' };
+/** A trait decides the section of a code. Without one, what its wait needs does. */
+const sections = {
+  urgent: ['A person is needed at once'],
+  planned: [
+    'Planned waits',
+    'These never raise the signal. A soak is planned only until it starts again. `AGENT` is planned too within its timeout,',
+    'and so is `OTHER_POOL_FIRST` while that pool exists and needs no person.',
+  ],
+  person: ['Waits that a person has to end', 'These raise the signal after an hour without progress.'],
+  wait: ['Waits that can end by themselves', 'These too raise it after an hour without progress.'],
+  none: ['Nothing is pending'],
+} as const;
+
+const sectionOf = ({ needs, traits = [] }: (typeof blockerCodes)[keyof typeof blockerCodes]): keyof typeof sections =>
+  traits.find((trait) => trait === 'urgent' || trait === 'planned') ?? needs;
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-const reasonItems = (needs: string): readonly string[] =>
+const reasonItems = (section: string): readonly string[] =>
   Object.entries(blockerCodes)
-    .filter(([, entry]) => entry.needs === needs)
+    .filter(([, entry]) => sectionOf(entry) === section)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([code, { meaning, help }]) => item(`\`${code}\`: ${meaning}. ${capitalized(help)}.`));
 
@@ -89,8 +103,16 @@ const renderReasons = (): string =>
     '# Reason codes',
     '',
     '`status` and `explain` give each node one of these codes, with the cause and the command that helps. In a program it',
-    'is the `code` of a `Blocker`, and this list is `blockerCodes`. Later releases may add codes.',
-    ...Object.entries(headings).flatMap(([needs, heading]) => ['', `## ${heading}`, '', ...reasonItems(needs)]),
+    'is the `code` of a `Blocker`, and this list is `blockerCodes`. Later releases may add codes. They are grouped by when',
+    'a pool signals that it [needs a person](concepts.md#when-a-pool-needs-a-person). A node that counts as failed raises',
+    'that signal at once, whatever its code.',
+    ...Object.entries(sections).flatMap(([section, [heading, ...note]]) => [
+      '',
+      `## ${heading}`,
+      ...(note.length === 0 ? [] : ['', ...note]),
+      '',
+      ...reasonItems(section),
+    ]),
     '',
   ].join('\n');
 

@@ -56,7 +56,11 @@ const driverNames: Readonly<Record<string, string>> = {
   'by-hand': 'selection by hand',
 };
 
-const ignoredBy = (key: Key): string[] => Object.keys(key.ignoredBy ?? {}).map((driver) => driverNames[driver] ?? driver);
+/** A manual InPlacePool has plain nodes too, so a key that only automatic pools ignore must not name all plain nodes. */
+const ignoredBy = (key: Key): string[] =>
+  Object.entries(key.ignoredBy ?? {}).map(([driver, why]) =>
+    why === 'the pool is automatic' ? 'automatic pools' : (driverNames[driver] ?? driver),
+  );
 
 /** The interfaces of a policy, with a doc comment for each key. */
 export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): string {
