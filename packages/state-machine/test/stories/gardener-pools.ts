@@ -69,7 +69,7 @@ export class Controlled extends Rollout {
     const first = ask();
     const write = first.ok ? first.value : undefined;
     if (write?.resource.kind !== 'Lease' || !('body' in write)) return this.decide(first);
-    this.decisions = mergePatch(this.decisions, write.body) as typeof this.decisions;
+    this.decisions = mergePatch(this.decisions, write.body) as { readonly metadata?: ObjectMeta };
     return this.decide(ask());
   }
 
