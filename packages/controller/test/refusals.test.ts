@@ -1,5 +1,8 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
+import { KubeError } from '@gardener-inplace/kube-runtime';
+import type { Write } from '@gardener-inplace/state-machine';
+import { createFaultyNodes } from '../src/loop/faulty-nodes.js';
 import { refusalBackoff } from '../src/loop/reconcile.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
@@ -16,6 +19,29 @@ describe('a pool whose decisions are refused', () => {
 
   it('waits as long as the server asks for', () => {
     expect(refusalBackoff([{ retryAfterSeconds: 7 }], 0)).toBe(7000);
+  });
+});
+
+describe('a node that has refused ten writes', () => {
+  const write: Write = { store: 'target', resource: resources.nodes, object: { name: 'a' }, verb: 'patch', type: 'merge', body: {} };
+
+  it.each([
+    ['in an outage', 503, undefined, 15],
+    ['by denying them', 403, undefined, 600],
+    ['and accepts another step at once', 403, 0, 600],
+    ['and accepts another step a day later', 403, 24 * 3600, 0],
+  ])('%s is not left out for longer than it deserves after one conflict', (_, code, acceptsAfter, seconds) => {
+    let now = 0;
+    const faulty = createFaultyNodes({ monotonic: () => now }, () => undefined);
+    const error = new KubeError({ code, reason: 'Unknown', message: 'no' });
+    for (let count = 0; count < 10; count += 1) {
+      faulty.refused('configure', { done: false, write, why: 'no', isOvertaken: false, error });
+      now += Math.max(20_000, faulty.nextRetry(['a']));
+    }
+    now += (acceptsAfter ?? 0) * 1000;
+    if (acceptsAfter !== undefined) faulty.written('candidate', [write]);
+    faulty.refused('select', { done: false, write, why: 'changed', isOvertaken: true });
+    expect(faulty.nextRetry(['a'])).toBe(seconds * 1000);
   });
 });
 

@@ -52,13 +52,19 @@ export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (n
         ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
         : `writes to the node fail with ${why}`;
       const isLasting = pause > 0 && now - since >= lastingMilliseconds;
-      const until = now + Math.min(pause, outageCodes.has(error?.code) ? shortestMilliseconds : longestMilliseconds);
+      const isOutage = outageCodes.has(error?.code);
+      const until = now + Math.min(pause, isOutage ? shortestMilliseconds : longestMilliseconds);
       const denied = isOvertaken ? undefined : kind;
-      known.set(node, { refusals: refusals + 1, since, last: now, until, cause, isLasting, denied, version });
+      const counted = isOutage && pause > 0 ? refusals : refusals + 1;
+      known.set(node, { refusals: counted, since, last: now, until, cause, isLasting, denied, version });
       if (isLasting && !before?.isLasting) onLasting(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
-      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) if ((known.get(node)?.denied ?? kind) === kind) known.delete(node);
+      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) {
+        const { denied = kind, until = 0 } = known.get(node) ?? {};
+        // A denied step that has not been tried again for so long is no longer needed.
+        if (denied === kind || clock.monotonic() > until + longestMilliseconds) known.delete(node);
+      }
     },
     /** Whether the write tries a node again that has been refusing for long. */
     isRetry: (write: Write): boolean => {
