@@ -47,6 +47,20 @@ it.each(['pods', 'leases'])('does not call a pool complete if its %s may not be 
   expect(await landscape.inplace('status', '--wait')).toMatchObject({ code: 1, stderr: expect.stringContaining('(STATE_UNKNOWN)') });
 });
 
+it.each([
+  ['Manual', 1],
+  ['Auto', 0],
+] as const)('status --wait for an updated %s pool with machines ends with %i if Leases may not be read', async (orchestration, code) => {
+  const pool = poolFixture('gpu', orchestration, 1);
+  const deployment = { ...pool.deployment, spec: { ...pool.deployment.spec, template: pool.oldSet.spec.template! } };
+  const nodes = pool.nodes.map((node) => ({ ...node, metadata: { ...node.metadata, labels: {} } }));
+  landscape = await startPlainCluster([], [{ ...pool, deployment, nodes }]);
+  expect((await landscape.inplace('status', '--wait', '--timeout=1ms')).code).toBe(0);
+  refuse(landscape, 'leases', 403);
+  const { stderr, ...outcome } = await landscape.inplace('status', '--wait', '--timeout=1ms');
+  expect([outcome.code, stderr.includes("the conductor's Lease")]).toEqual([code, code === 1]);
+});
+
 it('outlasts an outage, and ends when the last node is updated', async () => {
   landscape = await startPlainCluster([workers, plainNode('w1', workers, 'outdated')]);
   const lines: string[] = [];

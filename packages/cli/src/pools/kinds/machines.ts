@@ -23,6 +23,7 @@ import { limitLines } from '../../output/pool-report.js';
 import { withConfiguredTarget } from '../../output/versions.js';
 import { type ClusterObjects, conductorFacts, ifGiven } from '../find-pool.js';
 import type { Pool, PoolFigures } from '../pool.js';
+import { hiddenLease } from './nodes-alone.js';
 
 export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const { namespace, name, snapshot } = source;
@@ -72,12 +73,12 @@ function reportOf(source: NamedPool, isAuto: boolean, objects: ClusterObjects, p
   const { replicas, selected, down, maxUnavailable, surge } = report.budget;
   // Gardener allows no limit in a manual pool.
   const limit = isAuto ? maxUnavailable + surge : (conducted?.limit ?? '');
+  const unreadable = { detail: 'some objects cannot be read', help: `see kubectl inplace explain ${name}` };
   return {
     moreData: (node) => (node === undefined && conducted?.limit !== undefined ? { conductorLimit: conducted.limit } : {}),
     ...{ report, total: replicas, away: selected + down, limit },
     limitLines: limitLines(report, isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit),
-    doubt:
-      report.unreadable.length === 0 ? undefined : { detail: 'some objects cannot be read', help: `see kubectl inplace explain ${name}` },
+    doubt: report.unreadable.length > 0 ? unreadable : !isAuto && objects.areLeasesHidden === true ? hiddenLease : undefined,
     cells: { MACHINE: ({ machine }) => machine },
     nodeLine: ({ machine, isUpdated }) => `machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`,
   };

@@ -19,7 +19,7 @@ const assumptions: Readonly<Record<string, string>> = {
   select: 'it is unknown whether the pool is manual',
 };
 
-const hiddenLease = {
+export const hiddenLease = {
   detail: "you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown",
   help: 'ask for the right to get Leases in kube-system',
 };
