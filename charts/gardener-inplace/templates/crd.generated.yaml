@@ -601,14 +601,14 @@ spec:
                   type: string
                   maxLength: 64
                 conditions:
-                  description: "`Complete`: every node is up to date. `Blocked`: the rollout needs a person."
+                  description: "`Complete`: every node is up to date. `Blocked`: the rollout needs a person. The others follow kstatus."
                   type: array
                   items:
                     description: A condition of an InPlacePool.
                     type: object
                     properties:
                       type:
-                        description: "`Complete` or `Blocked`."
+                        description: "`Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`."
                         type: string
                         maxLength: 316
                       status:

@@ -136,10 +136,10 @@ spec:
          "updatingNodes":{"description":"Nodes that are away for their update.","type":"integer"},
          "failedNodes":{"description":"Nodes whose update failed.","type":"integer"},
          "pendingKubernetesVersion":{"description":"The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless it is forced.","type":"string","maxLength":64},
-         "conditions":{"description":"`Complete`: every node is up to date. `Blocked`: the rollout needs a person.","type":"array",
+         "conditions":{"description":"`Complete`: every node is up to date. `Blocked`: the rollout needs a person. The others follow kstatus.","type":"array",
          "items":{"description":"A condition of an InPlacePool.","type":"object",
          "properties":{
-         "type":{"description":"`Complete` or `Blocked`.","type":"string","maxLength":316},
+         "type":{"description":"`Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`.","type":"string","maxLength":316},
          "status":{"description":"Whether it holds.","type":"string","enum":["True","False","Unknown"]},
          "observedGeneration":{"description":"The generation that it describes.","type":"integer"},
          "lastTransitionTime":{"description":"When `status` last changed.","type":"string","pattern":"^\\d{4}-\\d\\d-\\d\\d[T]\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)$"},

@@ -50,7 +50,7 @@ export interface InPlacePoolStatus {
   readonly failedNodes?: Integer;
   /** The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless it is forced. */
   readonly pendingKubernetesVersion?: string;
-  /** `Complete`: every node is up to date. `Blocked`: the rollout needs a person. */
+  /** `Complete`: every node is up to date. `Blocked`: the rollout needs a person. The others follow kstatus. */
   readonly conditions?: readonly InPlacePoolCondition[];
   /** The controller's record of slots, canaries and baselines. Do not edit it. */
   readonly record?: string;
@@ -58,7 +58,7 @@ export interface InPlacePoolStatus {
 
 /** A condition of an InPlacePool. */
 export interface InPlacePoolCondition {
-  /** `Complete` or `Blocked`. */
+  /** `Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`. */
   readonly type: string;
   /** Whether it holds. */
   readonly status: 'True' | 'False' | 'Unknown';
