@@ -1,5 +1,6 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import type { ConductorWrite } from '@gardener-inplace/state-machine';
+import { writesWithoutStall } from '../store/stall.js';
 import type { Subject } from '../subject.js';
 import {
   type ConductorConfiguration,
@@ -14,6 +15,8 @@ import {
   window,
   type World,
 } from './world.js';
+
+const recordAnnotation = 'inplace.gardener.cloud/conductor-record';
 
 export type LeaseRead = NonNullable<ModelConductor['read']>;
 
@@ -44,7 +47,8 @@ export function createDecider({ planConductor }: Subject, configuration: Conduct
     const cached = plan([]);
     const { writes, state, nodes } = world.nodes.some(({ isCacheStale }) => isCacheStale) ? plan(cached.reliesOn ?? []) : cached;
     const away = nodes.filter(({ isAway }) => isAway).map(({ name }) => name);
-    return { requests: writes.map((write) => requestOf(write, read)), isDone: state === 'done', away };
+    const sent = writesWithoutStall(writes, recordAnnotation, (record) => record === read.annotations?.[recordAnnotation]);
+    return { requests: sent.map((write) => requestOf(write, read)), isDone: state === 'done', away };
   };
   const known = new Map<string, Decided>();
   return (world, read, memory) => {

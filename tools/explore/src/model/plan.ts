@@ -1,7 +1,9 @@
+import { marks } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '@gardener-inplace/state-machine';
 import type { Content, Stored } from '../store/content.js';
 import { once } from '../store/once.js';
 import type { Stores } from '../store/perform.js';
+import { writesWithoutStall } from '../store/stall.js';
 import { longAgo, timeOf } from '../store/time.js';
 import { type Version, versionOf } from '../store/version.js';
 import { policyOf } from './configuration.js';
@@ -15,9 +17,14 @@ const later = '2026-12-31T00:00:00.000Z';
 
 /** Counts and conditions are left out, as no decision reads them. */
 export function decide({ subject, configuration }: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
+  function isStored(record: string, name: string): boolean {
+    const stored = seen.control.contents.get(`MachineDeployment/${name}`)?.object.metadata.annotations?.[marks.poolRecord];
+    return stored === undefined ? record.endsWith('"selected":{}}') : record === stored;
+  }
   const decisions = subject
     .planPool(snapshotOf(seen, refusals), policyOf(configuration), timeOf(clock))
-    .filter(({ kind }) => kind !== 'status');
+    .map((decision) => ({ ...decision, writes: writesWithoutStall(decision.writes, marks.poolRecord, isStored) }))
+    .filter(({ kind, writes }) => kind !== 'status' && writes.length > 0);
   return { decisions, reliesOn: decisions.flatMap(({ reliesOn = [] }) => reliesOn) };
 }
 

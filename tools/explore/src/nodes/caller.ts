@@ -6,6 +6,7 @@ import { snapshotOf } from '../model/plan.js';
 import type { Refusals } from '../model/refusals.js';
 import type { Stored } from '../store/content.js';
 import type { Stores } from '../store/perform.js';
+import { withoutStall } from '../store/stall.js';
 import { timeOf } from '../store/time.js';
 
 /** What people tell the caller. The record is in another object, so a new target does not make a write of the record fail. */
@@ -55,7 +56,8 @@ export function planOf({ subject, configuration }: Model, seen: Stores, refusals
 
 /** What the caller has to do: store the record if it has changed, and then send the writes. */
 export function decide(model: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
-  const { record, decisions, reliesOn, isComplete } = planOf(model, seen, refusals, clock);
+  const { record: whole, decisions, reliesOn, isComplete } = planOf(model, seen, refusals, clock);
+  const record = withoutStall(whole);
   const { name = '', resourceVersion, annotations } = recordOf(seen).metadata;
   const store: Write = {
     store: 'control',
