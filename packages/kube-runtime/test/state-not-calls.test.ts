@@ -22,6 +22,7 @@ const listensToCalls = /\bjest\s*\.\s*(?:fn|mock|unstable_mockModule|spyOn|repla
 const leavesNoState: Readonly<Record<string, string>> = {
   'packages/admission/test/server.test.ts': 'the limit of four seconds, which nobody wants to wait for',
   'packages/cli/test/bad-versions/endpoint.ts': 'a request on its way, which virtual time has to wait for',
+  'packages/controller/test/calls/commands.test.ts': 'the timeout of a command, which must not pass before the command has started',
   'packages/controller/test/calls/requests.test.ts': 'a machine that sleeps, and the proxy variable of the process',
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
   'packages/kube-runtime/test/client/watch.test.ts': 'the keep-alive of a socket, which can not be read',

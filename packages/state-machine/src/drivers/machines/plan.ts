@@ -2,11 +2,11 @@ import { requireTimestamp } from '@gardener-inplace/api';
 import type { DrainPlan } from '../../drain/plan.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import type { Call } from '../../rollout/gates/calls/types.js';
 import { compatible, requeueDelay } from '../../rollout/create.js';
-import { drainOf } from '../../rollout/steps/drain.js';
+import type { Call } from '../../rollout/gates/calls/types.js';
 import { planCandidates } from '../../rollout/steps/candidates.js';
 import { planOpenings } from '../../rollout/steps/closing.js';
+import { drainOf } from '../../rollout/steps/drain.js';
 import { planReleases } from '../../rollout/steps/release.js';
 import { planRepairs } from '../../rollout/steps/repair.js';
 import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
@@ -24,7 +24,7 @@ import { planMachines } from './steps/machines.js';
 import { planMoves } from './steps/move.js';
 import { planOrphanedNodes } from './steps/orphaned-nodes.js';
 import { planRollbacks } from './steps/rollback.js';
-import { planSelection } from './steps/select.js';
+import { planSelection, storesOnlyClock } from './steps/select.js';
 import { planSets, planSizes } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
 import { planAdoption, planUnfreezing } from './steps/take-over.js';
@@ -99,7 +99,10 @@ export function decisionsOf(context: StepContext): readonly Decision[] {
   if (adoptions.length > 0) return compatible(context, [...planDeletion(context), ...adoptions]);
   const decisions: Decision[] = [];
   for (const step of steps) for (const decision of step(context)) decisions.push(decision);
-  return compatible(context, decisions);
+  return compatible(
+    context,
+    decisions.sort((a, b) => Number(storesOnlyClock(a)) - Number(storesOnlyClock(b))),
+  );
 }
 
 /**
