@@ -31,7 +31,7 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
       let progress: string;
       try {
         loaded = await readVisiblePools(cluster, needed);
-        const pools = reportPools(narrowPools(loaded, call.positionals[0]), policy, cluster.now());
+        const pools = reportPools(awaited(loaded, call.positionals[0]), policy, cluster.now());
         const problem = needOfPerson(pools);
         if (problem !== undefined || pools.every(isSettled)) return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
         progress = listed(pools.filter((pool) => !isSettled(pool)).map(progressOf));
@@ -51,6 +51,14 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
   });
 }
 
+/** A pool that is not found may be the one whose Lease cannot be read. */
+function awaited(loaded: LoadedPools, name: string | undefined): LoadedPools {
+  const [skipped] = loaded.unreadable;
+  if (name === undefined || skipped === undefined || loaded.pools.some((pool) => pool.name === name)) return narrowPools(loaded, name);
+  const detail = `no pool that can be read has this name, and ${skipped}`;
+  throw new Problem('STATE_UNKNOWN', { where: `pool ${name}`, detail, help: "check the name, or restart that pool's program" });
+}
+
 const isSettled = ({ report, doubt }: ReportedPool): boolean => report.poolStatus.state === 'done' && !doubt?.isStale;
 
 function progressOf(reported: ReportedPool): string {
@@ -62,7 +70,7 @@ const timedOut = (progress: string): Problem =>
   new Problem('TIMED_OUT', {
     where: 'kubectl inplace status --wait',
     detail: `timed out waiting for ${progress}`,
-    help: 'the rollout goes on; run this command again, or see kubectl inplace explain POOL',
+    help: 'see what it waits for with kubectl inplace explain POOL, or run this command again',
   });
 
 /** A change that the pool's program has not seen yet may be the remedy. */

@@ -126,6 +126,12 @@ describe('a pool that its program finds up to date', () => {
     expect([outcome.code, stdout + stderr]).toEqual([code, expect.stringContaining(text)]);
   });
 
+  it('status --wait for a pool by name says that a description is damaged', async () => {
+    changeLease({ [marks.nodesPool]: '{' });
+    const { code, stderr } = await run('status metal --wait --timeout 1ms');
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/is damaged.*STATE_UNKNOWN/)]);
+  });
+
   it('is read from files, and offered by completion', async () => {
     const { stdout, stderr } = await runCommand(['status', '-o', 'name', '-f', '-'], { stdin: landscape.cluster.save() });
     expect([stdout, stderr]).toEqual([

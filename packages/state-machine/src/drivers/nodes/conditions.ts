@@ -10,7 +10,11 @@ const longestMessage = 2000;
 
 type Wording = readonly [reason: string, message: string];
 
-const wordingOf = (blocker: Blocker): Wording => [camelCase(blocker.code), sentenceOf(blocker).slice(0, longestMessage)];
+/** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
+const wordingOf = (blocker: Blocker): Wording => [
+  camelCase(blocker.code),
+  blocker.code === 'MANUAL' ? 'waiting for a person to select the next node' : sentenceOf(blocker).slice(0, longestMessage),
+];
 
 /** Whether the stored status calls this generation complete. An earlier release kept no other note of that. */
 export function wasComplete(pool: InPlacePool): boolean {

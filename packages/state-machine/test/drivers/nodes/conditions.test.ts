@@ -51,6 +51,11 @@ describe('the conditions of kstatus', () => {
   });
 });
 
+it('a manual pool asks for a selection, not for a conductor', () => {
+  const pool = outdated('a', { orchestrationType: 'Manual' }).pools.get('metal');
+  expect(findCondition(pool, 'Complete')?.message).toBe('waiting for a person to select the next node');
+});
+
 describe('a host that does not answer', () => {
   it('needs a person after an hour, until it does', () => {
     const cluster = new Cluster('ab').report('a', 'up-to-date').settle();
