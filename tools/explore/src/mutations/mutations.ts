@@ -158,7 +158,7 @@ export const mutations: readonly Mutation[] = [
     failureBudget: 0,
     faults: 1,
   }),
-  mutation('select in a paused pool', '7 pause', select, ['mayGrant && !rollout.isPaused', 'mayGrant'], {
+  mutation('select in a paused pool', '7 pause', 'drivers/machines/view.ts', ['spec.paused === true', 'false'], {
     mode: 'Manual',
     faults: 1,
   }),
