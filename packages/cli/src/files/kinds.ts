@@ -34,8 +34,10 @@ function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
 }
 
 /** Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped. */
-const isNear = (typed: string, name: string): boolean =>
-  editDistance(typed.normalize('NFKC').trim().toLowerCase(), name.toLowerCase()) <= 1;
+function isNear(typed: string, name: string): boolean {
+  const written = typed.normalize('NFKC').trim().toLowerCase();
+  return Math.abs(written.length - name.length) <= 1 && editDistance(written, name.toLowerCase()) <= 1;
+}
 
 /** The kind of an object, if its structure is known here. */
 export const kindOf = (object: Plain): CheckedKind | undefined =>

@@ -79,7 +79,9 @@ export class FileReader {
   }
 
   skip(length: number): void {
-    for (let at = this.bytes.indexOf('\n'); at >= 0 && at < length; at = this.bytes.indexOf('\n', at + 1)) this.line += 1;
+    // In a file of one line, a search of all the bytes would run to their end for every object.
+    const skipped = this.bytes.slice(0, length);
+    for (let at = skipped.indexOf('\n'); at >= 0; at = skipped.indexOf('\n', at + 1)) this.line += 1;
     this.bytes = this.bytes.slice(length);
   }
 

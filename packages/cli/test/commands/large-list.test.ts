@@ -1,8 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { runCommand } from '../run-command.js';
 
-// A busy machine is no failure.
-
 it('validates a list that is longer than a call takes arguments', async () => {
   const stdin = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: Array.from({ length: 200_000 }, () => 0) });
   const items = stdin.replaceAll(/\b0\b/g, '{"kind":"A"}');
