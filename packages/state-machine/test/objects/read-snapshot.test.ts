@@ -14,6 +14,17 @@ it('gives the same plan for raw objects, checked objects and a checked snapshot'
   expect(planPool({ ...objects, nodes: objects.nodes.map((node) => readObject('Node', node)) }, {}, now)).toEqual(plan);
 });
 
+it('answers each question about a checked snapshot by its own policy and time', () => {
+  const pool = drive(objects);
+  while (!Object.values(pool.phases()).includes('Candidate')) pool.writeOnly(100);
+  const snapshot = readSnapshot(pool.world.snapshot());
+  const policy: { window?: string } = {};
+  const selects = (time: string): boolean => planPool(snapshot, policy, time).some(({ kind }) => kind === 'select');
+  expect(selects(now)).toBe(true);
+  policy.window = '01:00-05:00';
+  expect([selects(now), selects('2026-12-01T01:00:00Z')]).toEqual([false, true]);
+});
+
 it('checks an object only once', () => {
   let checks = 0;
   // Only the check reads this field.

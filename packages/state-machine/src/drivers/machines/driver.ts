@@ -4,6 +4,7 @@ import { whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, lazy, listed, nameOf, own } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
+import { data } from '../../objects/shape.js';
 import { timeoutOf } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
@@ -16,15 +17,25 @@ import { budgetOf, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines }
 import { isFailedAndKept, type MachineNode, machineNodeOf, type StepContext } from './context.js';
 import { deploymentGroups } from './deployment-limits.js';
 import { preservationOf, whyPreserved } from './preservation.js';
-import type { SnapshotInput } from './snapshot.js';
+import { CheckedSnapshot, type SnapshotInput } from './snapshot.js';
 import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { appliedConfiguration, judgeSuccess, whyUnconfirmed } from './success.js';
 import { followTargets } from './targets.js';
 import { hashOfSet, wantedOf } from './template.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView, setAsideOf, viewPool } from './view.js';
 
+/** A controller asks for the plan, the calls and the status of one checked snapshot. They share their work. */
+const lastContexts = new WeakMap<CheckedSnapshot, readonly [question: string, context: StepContext]>();
+
 /** The rollout of a pool of MachineDeployments. */
 export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
+  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(stated)) return createContext(snapshot, stated, now);
+  const question = now + JSON.stringify(stated);
+  if (lastContexts.get(snapshot)?.[0] !== question) lastContexts.set(snapshot, [question, createContext(snapshot, stated, now)]);
+  return lastContexts.get(snapshot)![1];
+}
+
+function createContext(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
   const view = viewPool(snapshot);
   const policy = resolvePolicy(stated);
   const nodes = view.members.map((member) => machineNodeOf(view, member)).filter((each) => each !== undefined);

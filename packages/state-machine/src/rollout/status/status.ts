@@ -19,7 +19,7 @@ export interface PoolStatus {
   /** Why no further node starts, or why the pool is not done although none is left to start. */
   readonly blocker: Blocker | undefined;
   /**
-   * What a person has to look at: a failure or an invalid pool at once, and any wait that nobody planned once the pool has made no
+   * What a person has to look at: a failure or an invalid pool at once, and an unplanned wait once the pool has made no
    * progress for an hour. No decision depends on it.
    */
   readonly needsPerson: Blocker | undefined;
