@@ -13,6 +13,9 @@ const loopbackOnly = join(root, 'scripts/loopback-only.mjs');
 // Programs that tests start reach nobody either: they inherit it.
 process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --import=${pathToFileURL(loopbackOnly).href}`.trim();
 
+// So they need none of this machine's authorities, which every process would parse at its start.
+for (const name of ['NODE_EXTRA_CA_CERTS', 'SSL_CERT_DIR']) delete process.env[name];
+
 // Jest starts its workers with these.
 process.execArgv.push(...shortRunFlags);
 

@@ -1,6 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import vm from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
+import { reuseCompiledCode } from './jest-code-cache.mjs';
+
+reuseCompiledCode();
 
 /** The storages that the present test file has used. */
 const storages = new Set();

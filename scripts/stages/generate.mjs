@@ -2,19 +2,20 @@ import { build } from './build.mjs';
 import { install } from './install.mjs';
 import { inRoot } from './root.mjs';
 import { node, stage } from './stage.mjs';
+import { shortRunFlags } from './v8-flags.mjs';
 
 const generators = 'tools/generate/generators';
 const floors = 'tools/checks/floors';
 
-const sources = (flags) => node([inRoot(generators, 'dist/main.js'), 'sources', ...flags]);
+const run = (group, flags) => node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags]);
 
 const pages = async (flags) => {
-  const code = await node([inRoot(generators, 'dist/main.js'), 'pages', ...flags]);
+  const code = await run('pages', flags);
   return (await node([inRoot(floors, 'dist/main.js'), flags[0] ?? '--graph'])) || code;
 };
 
-/** `npm run generate -- --check`, where everything is built already. */
-export const checkGenerated = async () => Math.max(await sources(['--check']), await pages(['--check']));
+/** `npm run generate -- --check`, where everything is built already. The check of the floors compares their graph. */
+export const checkGenerated = async () => Math.max(await run('sources', ['--check']), await run('pages', ['--check']));
 
 /** Types are checked by the build that follows: until the sources are written, the packages may not compile. */
 const compileGenerators = () => node([inRoot('node_modules/typescript/bin/tsc'), '-p', inRoot(generators), '--noCheck']);
@@ -32,6 +33,6 @@ export const generate = async (args) => {
   const flags = args.length > 0 || process.env.npm_config_check === 'true' ? ['--check'] : [];
   const prepared = await stage('generators', async () => (await install()) || compileGenerators());
   if (prepared !== 0) return prepared;
-  const first = await stage('generated sources', () => sources(flags));
+  const first = await stage('generated sources', () => run('sources', flags));
   return (await build({ projects: [generators, floors] })) || (await stage('generated pages', () => pages(flags))) || first;
 };

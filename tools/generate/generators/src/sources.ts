@@ -42,6 +42,8 @@ async function schemas(): Promise<Generated> {
     extraTags: ['open', 'defaulted', 'integer', 'quantities'],
     additionalProperties: false,
     sortProps: false,
+    // The build checks the types.
+    skipTypeCheck: true,
   });
   const schemaOf = (kind: Kind): Schema => finish(kind, generator.createSchema(kind) as object as Schema);
   const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
