@@ -30,7 +30,8 @@ describe('a node that has refused ten writes', () => {
     ['by denying them', 403, undefined, 600],
     ['and accepts another step at once', 403, 0, 600],
     ['and accepts another step a day later', 403, 24 * 3600, 0],
-  ])('%s is not left out for longer than it deserves after one conflict', (_, code, acceptsAfter, seconds) => {
+    ['a day ago', 403, 'no write for a day', 0],
+  ] as const)('%s is not left out for longer than it deserves after one conflict', (_, code, acceptsAfter, seconds) => {
     let now = 0;
     const faulty = createFaultyNodes({ monotonic: () => now }, () => undefined);
     const error = new KubeError({ code, reason: 'Unknown', message: 'no' });
@@ -38,8 +39,8 @@ describe('a node that has refused ten writes', () => {
       faulty.refused('configure', { done: false, write, why: 'no', isOvertaken: false, error });
       now += Math.max(20_000, faulty.nextRetry(['a']));
     }
-    now += (acceptsAfter ?? 0) * 1000;
-    if (acceptsAfter !== undefined) faulty.written('candidate', [write]);
+    now += (acceptsAfter === 'no write for a day' ? 24 * 3600 : (acceptsAfter ?? 0)) * 1000;
+    if (typeof acceptsAfter === 'number') faulty.written('candidate', [write]);
     faulty.refused('select', { done: false, write, why: 'changed', isOvertaken: true });
     expect(faulty.nextRetry(['a'])).toBe(seconds * 1000);
   });

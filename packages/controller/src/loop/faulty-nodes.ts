@@ -38,12 +38,15 @@ export const nodeOf = ({ resource, verb, object }: Write): string | undefined =>
 export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (node: string, cause: string) => void) {
   const known = new Map<string, Fault>();
   const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
+  /** A step that has not been tried again for so long is no longer needed. */
+  const recent = (node: string): Fault | undefined =>
+    clock.monotonic() > (known.get(node)?.until ?? 0) + longestMilliseconds ? undefined : known.get(node);
   return {
     refused(kind: Decision['kind'], { write, isOvertaken, why, error }: Refusal): void {
       const [node, now] = [nodeOf(write), clock.monotonic()];
       if (node === undefined) return;
       const version = 'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
-      const before = known.get(node);
+      const before = recent(node);
       // The cache is behind, which is not the node's fault.
       if (isOvertaken && before !== undefined && before.version === version && now - before.last < shortestMilliseconds) return;
       const { refusals = 0, since = now } = before ?? {};
@@ -60,11 +63,7 @@ export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (n
       if (isLasting && !before?.isLasting) onLasting(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
-      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) {
-        const { denied = kind, until = 0 } = known.get(node) ?? {};
-        // A denied step that has not been tried again for so long is no longer needed.
-        if (denied === kind || clock.monotonic() > until + longestMilliseconds) known.delete(node);
-      }
+      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) if ((recent(node)?.denied ?? kind) === kind) known.delete(node);
     },
     /** Whether the write tries a node again that has been refusing for long. */
     isRetry: (write: Write): boolean => {
