@@ -18,10 +18,10 @@ it('answers each question about a checked snapshot by its own policy and time', 
   const pool = drive(objects);
   while (!Object.values(pool.phases()).includes('Candidate')) pool.writeOnly(100);
   const snapshot = readSnapshot(pool.world.snapshot());
-  const policy: { window?: string } = {};
+  const policy: { window?: { start: string; end: string } } = {};
   const selects = (time: string): boolean => planPool(snapshot, policy, time).some(({ kind }) => kind === 'select');
   expect(selects(now)).toBe(true);
-  policy.window = '01:00-05:00';
+  policy.window = { start: '01:00', end: '05:00' };
   expect([selects(now), selects('2026-12-01T01:00:00Z')]).toEqual([false, true]);
 });
 
