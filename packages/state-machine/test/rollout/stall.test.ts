@@ -1,5 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
+import { planPool, rehearse, statusOfPool } from '../../src/index.js';
 import { type Activity, followStall, type Stall } from '../../src/rollout/record/stall.js';
+import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 const start = Date.UTC(2026, 0, 1);
 const time = (minute: number): number => start + minute * 60_000;
@@ -68,4 +70,13 @@ describe('the clock of a wait', () => {
   ])('%s', (_, plans, waited, writes) => {
     expect(follow(plans)).toEqual([waited, writes]);
   });
+});
+
+it('needs a person after an hour although the status of the deployment cannot be written', () => {
+  const world = rehearse({ ...poolBeforeUpdate({ nodes: 1 }), blockers: { 'node-01': 'a backup runs' } });
+  const at = (minute: number): string => new Date(time(minute)).toISOString();
+  for (const minute of [0, 0, 0, 0, 1, 2, 10])
+    for (const { kind, writes } of planPool(world.snapshot(), {}, at(minute)))
+      if (kind !== 'status') writes.every((write) => world.perform(write, at(minute)));
+  expect([30, 70].map((minute) => statusOfPool(world.snapshot(), {}, at(minute)).needsPerson?.code)).toEqual([undefined, 'BLOCKED']);
 });

@@ -24,7 +24,7 @@ import { planMachines } from './steps/machines.js';
 import { planMoves } from './steps/move.js';
 import { planOrphanedNodes } from './steps/orphaned-nodes.js';
 import { planRollbacks } from './steps/rollback.js';
-import { planSelection, storesOnlyClock } from './steps/select.js';
+import { planSelection } from './steps/select.js';
 import { planSets, planSizes } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
 import { planAdoption, planUnfreezing } from './steps/take-over.js';
@@ -99,10 +99,7 @@ export function decisionsOf(context: StepContext): readonly Decision[] {
   if (adoptions.length > 0) return compatible(context, [...planDeletion(context), ...adoptions]);
   const decisions: Decision[] = [];
   for (const step of steps) for (const decision of step(context)) decisions.push(decision);
-  return compatible(
-    context,
-    decisions.sort((a, b) => Number(storesOnlyClock(a)) - Number(storesOnlyClock(b))),
-  );
+  return compatible(context, decisions);
 }
 
 /**

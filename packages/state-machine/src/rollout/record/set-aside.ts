@@ -3,7 +3,7 @@ import { poolNodeOf } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import type { RolloutProgress } from './progress.js';
 
-/** On the InPlacePool, the pool's Lease, or the MachineDeployments of an automatic pool: a node that is gone cannot carry it. */
+/** On the InPlacePool, the pool's Lease, or its MachineDeployments: a node that is gone cannot carry it. */
 export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
 
 export const setAsideKinds = { gone: 'gone for good', repair: 'waiting for repair', accepted: 'accepted as it is' } as const;

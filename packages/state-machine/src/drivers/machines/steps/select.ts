@@ -11,11 +11,6 @@ import { judgeMachines } from '../status.js';
 import type { PoolView } from '../view.js';
 import { recordPatch, unchanged } from '../writes.js';
 
-const ofClock = 'the record notes how long the pool has waited';
-
-/** Such a write must not take the place of another one to the same deployment. */
-export const storesOnlyClock = ({ why }: Decision): boolean => why === ofClock;
-
 /** Stores the core's selection in the pool record, and then claims the nodes. */
 export function planSelection(context: StepContext): readonly Decision[] {
   const { view } = context;
@@ -42,8 +37,6 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const closings = closingsOf(context, { progress, grants });
   const claims = [...claimsOf(view, grants), ...closings.flatMap(({ writes }) => writes)];
   if (record.length === 0 && claims.length === 0) return retries;
-  if (record.length === 1 && claims.length === 0 && !isStored(text) && isStored(format(view.record?.stall)))
-    return [...retries, { kind: 'record', subject: `MachineDeployment/${nameOf(view.holder)}`, why: ofClock, writes: record }];
   const names = grants.flatMap(({ node, writes }) => (writes.length === 0 ? [] : node.name));
   const notes = [...failures, ...closings.map(({ subject, why }) => `${subject}: ${why}`)];
   return [

@@ -104,7 +104,9 @@ export function scaleMidRollout({ syncs, ...form }: Summary & { readonly syncs: 
 
 /** Told by counts, or by machines where a case names them. */
 export function deploymentStatus(form: Summary & PoolForm): object {
-  const { after } = decided(form.machines === undefined ? sceneOfCounts(form) : sceneOf(form), { kinds: ['status'] });
+  // A plan writes the deployment once, and its record comes before its status.
+  const recorded = decided(form.machines === undefined ? sceneOfCounts(form) : sceneOf(form), { kinds: ['record'] }).after;
+  const { after } = decided(recorded, { kinds: ['status'] });
   const { conditions = [], ...numbers }: NonNullable<MachineDeployment['status']> = after.deployments[0]?.status ?? {};
   const isComplete = conditions.some(({ reason }) => reason === 'NewMachineSetAvailable');
   return { ...numbers, complete: isComplete, conditions: Object.fromEntries(conditions.map(({ type, status }) => [type, status])) };
