@@ -5,15 +5,7 @@ import { reuseCompiledCode } from './jest-code-cache.mjs';
 
 reuseCompiledCode();
 
-/** The storages that the present test file has used. */
-const storages = new Set();
-const { run } = AsyncLocalStorage.prototype;
-AsyncLocalStorage.prototype.run = function (...args) {
-  storages.add(this);
-  return run.apply(this, args);
-};
-
-/** Jest's environment without its two largest costs. */
+/** Jest's environment without its largest costs. */
 export default class LeanEnvironment extends TestEnvironment {
   /**
    * In jest's sandbox, a global such as `Object` is read through an interceptor and a Proxy, some 50 times slower than usual. Jest has no
@@ -27,12 +19,31 @@ export default class LeanEnvironment extends TestEnvironment {
     } finally {
       vm.createContext = createContext;
     }
+    if (this.hasConcurrentTests) return;
+    AsyncLocalStorage.prototype.run = runInTurn;
+    AsyncLocalStorage.prototype.getStore = function () {
+      return running.has(this) ? running.get(this) : getStore.call(this);
+    };
   }
 
-  /** Jest leaves a storage enabled for every file. Before Node 24, each of them slows down every later promise of the worker. */
-  async teardown() {
-    for (const storage of storages) storage.disable();
-    storages.clear();
-    await super.teardown();
+  get hasConcurrentTests() {
+    return false;
   }
+}
+
+const { run, getStore } = AsyncLocalStorage.prototype;
+
+/** By storage of jest: the test or hook that is running. */
+const running = new WeakMap();
+
+/**
+ * Jest keeps the running test in a storage, which slows down every promise before Node 24. While tests run one after the other, a variable
+ * does the same.
+ * @this {AsyncLocalStorage<unknown>}
+ */
+function runInTurn(store, callback, ...args) {
+  if (store?.test === undefined && store?.hook === undefined) return run.call(this, store, callback, ...args);
+  const outer = running.get(this);
+  running.set(this, store);
+  return callback(...args).finally(() => running.set(this, outer));
 }

@@ -3,6 +3,10 @@ import LeanEnvironment from '../../scripts/jest-environment.mjs';
 
 /** What tests with real programs need beyond jest's sandbox. */
 export default class SuiteEnvironment extends LeanEnvironment {
+  get hasConcurrentTests() {
+    return true;
+  }
+
   handleTestEvent({ name, test, hook }, state) {
     if (name === 'setup') this.#openSandbox();
     if (name === 'test_done') skipIfUnavailable(test);

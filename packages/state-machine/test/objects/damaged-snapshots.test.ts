@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import {
   attemptPatch,
+  type CheckedSnapshot,
   explain,
   requeueAfter,
   planNodeDrain,
@@ -10,6 +11,7 @@ import {
   type PoolSnapshot,
   poolSnapshots,
   readiness,
+  readSnapshot,
 } from '../../src/index.js';
 import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive, type PoolDriver } from '../support/pool-driver.js';
@@ -94,14 +96,13 @@ const damage = (value: unknown, [key, ...rest]: Path, by: unknown): unknown => {
 };
 
 const policy = { replaceUnhealthy: true, waitMinReadySeconds: true, taintAfterUpdate: true };
-const asked: Readonly<Record<string, (snapshot: PoolSnapshot) => unknown>> = {
+const asked: Readonly<Record<string, (snapshot: CheckedSnapshot) => unknown>> = {
   explain: (snapshot) => explain(snapshot, { vocabulary: 'gep' }, now),
   requeueAfter: (snapshot) => requeueAfter(snapshot, now),
   planNodeDrain: (snapshot) => planNodeDrain(snapshot, {}, now, 'node-01'),
-  poolSnapshots: (snapshot) => poolSnapshots(snapshot as never),
 };
 
-const sizesIn = (snapshot: PoolSnapshot): readonly number[] =>
+const sizesIn = (snapshot: CheckedSnapshot): readonly number[] =>
   planPool(snapshot, policy, now).flatMap(({ writes }) =>
     writes.flatMap((write) => {
       const size = 'body' in write ? (write.body as { spec?: { replicas?: number } }).spec?.replicas : undefined;
@@ -118,8 +119,11 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
       for (const by of values) {
         const damaged = damage(state, path, by) as PoolSnapshot;
         try {
-          for (const ask of Object.values(asked)) ask(damaged);
-          if (sizesIn(damaged).some((size) => !Number.isSafeInteger(size) || size < 0))
+          poolSnapshots(damaged as never);
+          // Each question would begin with this.
+          const checked = readSnapshot(damaged);
+          for (const ask of Object.values(asked)) ask(checked);
+          if (sizesIn(checked).some((size) => !Number.isSafeInteger(size) || size < 0))
             found.add(`${path.join('.')} makes a size that is none`);
         } catch (error) {
           found.add(`${path.join('.')}: ${(error as Error).message}`);

@@ -50,17 +50,20 @@ const answers = {
 } as const satisfies Record<string, readonly [Omit<PodQuestion, 'now'>, unknown]>;
 
 describe('the pods that a question needs', () => {
-  it.each(Object.entries(answers))('give %s as all pods do', async (_, [question, answer]) => {
-    const numRuns = Number(process.env['RUNS'] ?? 200);
-    let partial = 0;
+  // Making a world costs as much as the questions, so each is asked all of them.
+  it('give the same reasons, reports and drain checks as all pods do', async () => {
+    const numRuns = Number(process.env['RUNS'] ?? 220);
+    const partial = new Map(Object.keys(answers).map((title) => [title, 0]));
     const property = fc.asyncProperty(worlds, async (world) => {
-      fc.pre(question.about !== 'reasons' || !isLongAfterUpdate(world));
-      const server = podServer(world.pods, { ...world, ...world.objects });
-      const pods = await readNeededPods(world.objects, { ...question, now }, server.source);
-      expect(answer(world, pods)).toEqual(answer(world, world.pods));
-      partial += Number(!server.hasListedAll());
+      for (const [title, [question, answer]] of Object.entries(answers)) {
+        if (question.about === 'reasons' && isLongAfterUpdate(world)) continue;
+        const server = podServer(world.pods, { ...world, ...world.objects });
+        const pods = await readNeededPods(world.objects, { ...question, now }, server.source);
+        expect([title, answer(world, pods)]).toEqual([title, answer(world, world.pods)]);
+        partial.set(title, partial.get(title)! + Number(!server.hasListedAll()));
+      }
     });
     await fc.assert(property, { numRuns, endOnFailure: true });
-    expect(partial).toBeGreaterThan(numRuns / 2);
+    expect([...partial].filter(([, count]) => count <= numRuns / 2)).toEqual([]);
   });
 });

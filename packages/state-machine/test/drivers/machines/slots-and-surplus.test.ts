@@ -31,9 +31,12 @@ describe('slots of a pool of several deployments', () => {
       const pool = drive(poolBeforeUpdate({ nodes, zones: 2, maxUnavailable: 0, maxSurge: 1 }));
       let state = seed;
       const isLucky = (): boolean => (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;
+      let planned = '';
       for (let round = 0; round < 100; round += 1) {
-        const written = pool.writes.length;
-        pool.writeOnly(1_000);
+        const [written, objects] = [pool.writes.length, JSON.stringify(pool.world.snapshot())];
+        // The same objects would give the same plan.
+        if (objects !== planned) pool.writeOnly(1_000);
+        planned = objects;
         expect(available(pool)).toBeGreaterThanOrEqual(nodes);
         if (pool.writes.length === written && hasEnded(pool, nodes)) break;
         if (isLucky()) pool.provideNodes();

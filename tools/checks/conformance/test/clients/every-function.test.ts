@@ -39,7 +39,10 @@ describe('objects with Dates', () => {
   );
 
   it.each(calls)('%s answers as it does for strings, and changes no argument', (_, call) => {
-    for (const [strings, ...dates] of samples) for (const objects of dates) expect(call(objects)).toEqual(call(strings));
+    for (const [strings, ...dates] of samples) {
+      const answer = call(strings);
+      expect(dates.map((objects) => call(objects))).toEqual([answer, answer]);
+    }
   });
 });
 
