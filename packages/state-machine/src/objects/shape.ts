@@ -140,7 +140,9 @@ function sizeOf(value: unknown, most: number, depth: number): number {
   if (typeof value !== 'object' || value === null)
     return isAbsent(value) || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value) ? 1 : Infinity;
   if (timeOf(value) !== undefined) return Infinity;
-  return Object.values(value).reduce((size: number, entry) => size + sizeOf(entry, most - size, depth - 1), 1);
+  let size = 1;
+  for (const entry of Object.values(value)) size += sizeOf(entry, most - size, depth - 1);
+  return size;
 }
 
 /** Returns the value itself if it fits. Otherwise returns a copy with strings for Dates and without the parts that do not fit. */

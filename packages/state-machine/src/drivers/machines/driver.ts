@@ -77,7 +77,7 @@ function driverOf(
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) => target === member.deployment.hash || setWithHash(member, target) !== undefined,
     staging: { checksum: snapshot.expected?.checksum },
-    disruptions: disruptionsOfPool(pool, policy, rolloutStart(view)),
+    disruptions: disruptionsOfPool(pool, policy, policy.drainDespiteImpossibleBudgets ? rolloutStart(view) : Infinity),
 
     hasMachineController: snapshot.isMachineControllerRunning,
 

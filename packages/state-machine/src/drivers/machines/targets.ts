@@ -26,7 +26,7 @@ export function followTargets({ deployments, record, isAuto }: PoolView, { canar
   // The canary of the new template would vouch for the old one.
   const unproven = behind.find(({ members }) => canary > 0 && (progress?.soakedAt === undefined || members.some(isInRollout)));
   const since = progress?.changingSince ?? now;
-  const until = unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
+  const until = behind.length > 0 && unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
   if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
     const cause = `the pool has a new target, but MachineDeployment ${nameOf((unproven ?? behind[0]).object)} still has its old template`;
     const help = until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${until} at most`;

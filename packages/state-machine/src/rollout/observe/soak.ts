@@ -25,7 +25,7 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
   const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
-  const problem = unhealthyCanary(context, { ...progress, canaries }, tracking);
+  const problem = canaries.length === 0 ? undefined : unhealthyCanary(context, { ...progress, canaries }, tracking);
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
     const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);

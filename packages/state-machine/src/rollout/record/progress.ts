@@ -128,6 +128,7 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
   const indexes = new Map<string, number>();
   const baselines: Baseline[] = [];
   const indexOf = (baseline: Baseline): number => {
+    if (baselines.includes(baseline)) return baselines.indexOf(baseline);
     const text = JSON.stringify(baseline);
     if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
     return indexes.get(text)!;

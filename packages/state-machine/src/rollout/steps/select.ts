@@ -52,7 +52,7 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
 /** @param mayGrant false to bring the record up to date and nothing else */
 export function selectNodes<N extends RolloutNode>(rollout: UpdateContext<N>, mayGrant = true): Selection<N> {
   const isGranting = mayGrant && !rollout.isPaused;
-  const pending = isGranting ? rollout.nodes.flatMap((each) => pendingGrant(rollout, each) ?? []) : [];
+  const pending = isGranting ? rollout.nodes.map((each) => pendingGrant(rollout, each)).filter((each) => each !== undefined) : [];
   const unsafe = pending.filter(({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined);
   const isWithdrawn = (each: Grant<N>): boolean => isTooLate(rollout, each) || (unsafe.includes(each) && !waitsOutTie(rollout, each));
   const withdrawn = new Set(pending.filter(isWithdrawn).map(({ node }) => node));
