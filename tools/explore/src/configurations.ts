@@ -123,10 +123,14 @@ const withoutMachines = (isDeep: boolean): readonly Configuration[] =>
     (isDeep ? nodesKinds : [nodesKinds[0]!, nodesKinds.at(-1)!]).map((kind) => configurationOf(size, kind)),
   );
 
+/** A manual pool does not surge, so it has the same states as without. The usual run shows that in the sizes with more events. */
+const isRepeat = ({ mode, maxSurge, rarities, deadlines, lag }: Configuration): boolean =>
+  mode === 'Manual' && maxSurge > 0 && rarities !== true && deadlines !== true && lag === 0;
+
 /** Every size in both vocabularies, both modes, without and with surge; the last walks only where there is any. */
 export const configurationsFor = (isDeep: boolean): readonly Configuration[] => [
   soaking,
-  ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]),
+  ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]).filter((each) => isDeep || !isRepeat(each)),
   ...inEveryKind([surgingWalksOf(isDeep ? 2000 : 100)]).filter(({ mode, maxSurge }) => mode === 'Auto' && maxSurge > 0),
   ...withoutMachines(isDeep),
 ];

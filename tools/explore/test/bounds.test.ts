@@ -7,7 +7,7 @@ const program = fileURLToPath(new URL('../dist/main.js', import.meta.url));
 const explore = (...args: readonly string[]) => promisify(execFile)(process.execPath, [program, ...args]);
 
 it('ends when its time is over, and says what was left out', async () => {
-  const { stdout } = await explore('--only', '1 node, at most 3 faults, gep, Manual', '--minutes', '0.01');
+  const { stdout } = await explore('--only', '1 node, at most 3 faults, gep, Auto', '--minutes', '0.01');
   expect(stdout).toBe('left out after 0.01 min: 2 of 2 pools\n0 distinct states, 0 transitions, 0 broken\n');
 });
 
@@ -16,7 +16,7 @@ it.each(['0', '-1', 'six'])('refuses --minutes %s', async (minutes) => {
 });
 
 it.each([
-  ['1 node, at most 3 faults, gep, Manual', 2],
+  ['1 node, at most 3 faults, gep, Auto', 2],
   ['2 conductors', 6],
 ])('visits 50 states of every pool with "%s" in its name', async (name, pools) => {
   const { stdout } = await explore('--only', name, '--states', '50');

@@ -199,7 +199,7 @@ export const mutations: readonly Mutation[] = [
     deadlines: true,
     faults: 2,
   }),
-  mutation('take up no slot that a dead process recorded', '9 progress', select, ['pendingGrant(rollout, each) ?? []', '[]'], {
+  mutation('take up no slot that a dead process recorded', '9 progress', select, ['=> pendingGrant(rollout, each))', '=> undefined)'], {
     faults: 1,
   }),
   mutation('wait for a node that was set aside', '9 progress', track, ['context.setAside?.has(name) || ', ''], { faults: 1 }),
