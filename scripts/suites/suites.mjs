@@ -85,6 +85,7 @@ export const suites = [
     name: 'explore',
     after: '`state-machine`',
     command: 'npm run explore',
+    limit: 35,
   },
   {
     name: 'oracle',
