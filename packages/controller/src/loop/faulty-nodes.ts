@@ -46,7 +46,8 @@ export function createFaultyNodes(clock: Pick<Clock, 'monotonic'>, onLasting: (n
       const [node, now] = [nodeOf(write), clock.monotonic()];
       if (node === undefined) return;
       const version = 'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
-      const before = recent(node);
+      // A conflict is routine, and does not continue old refusals.
+      const before = isOvertaken ? recent(node) : known.get(node);
       // The cache is behind, which is not the node's fault.
       if (isOvertaken && before !== undefined && before.version === version && now - before.last < shortestMilliseconds) return;
       const { refusals = 0, since = now } = before ?? {};
