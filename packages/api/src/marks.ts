@@ -106,6 +106,8 @@ export const marks = {
   rejectedResults: 'inplace.gardener.cloud/rejected-results',
   /** When a node was given back because its pods could not leave, and why: an RFC 3339 time, a blank, the reason. */
   drainRefused: 'inplace.gardener.cloud/drain-refused',
+  /** How far a slow drain has come and what holds it up, as JSON. Opaque. */
+  drain: 'inplace.gardener.cloud/drain',
   /** gardenlet, in pools that it updates by itself: the node's agent asks to be drained. Nodes with this or the next one are gardenlet's. */
   gardenletNeedsDrain: 'in-place-update.node-agent.gardener.cloud/needs-drain',
   /** gardenlet: since when it drains the node, RFC 3339. */

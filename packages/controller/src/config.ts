@@ -68,6 +68,8 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
   const checked = checkPolicy(isRecord(policy) ? policy : {});
   for (const { field, detail } of checked.ok ? [] : checked.errors)
     yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
+  if (checked.ok && checked.value.drainPodSelector !== undefined && given['policy'] === undefined)
+    yield { path: `${prefix}policy.drainPodSelector`, detail: "is not allowed for Gardener's pools (GEP-0031)", help: 'remove it' };
   for (const { field, ...problem } of checked.ok ? commandProblems(checked.value) : [])
     yield { path: `${prefix}policy.${field}`, ...problem };
 }

@@ -1,13 +1,13 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type PoolPolicy, resolvePolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
-import { hasPlacedPods, knownPools, type LoadedPools } from '../pools/find-pool.js';
+import { hasPlacedPods, ifGiven, knownPools, type LoadedPools } from '../pools/find-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -17,8 +17,8 @@ interface Target {
   readonly pool: string | undefined;
   readonly node: string;
   readonly needsUpdate: boolean;
-  /** The drain timeout in milliseconds, if it is known. */
-  readonly timeout: number | undefined;
+  /** Undefined if it is unknown how its drain ends. */
+  readonly policy: PoolPolicy | undefined;
 }
 
 const howToSave = 'save them with kubectl get nodes,pods,pdb,pv -A -o json';
@@ -36,10 +36,10 @@ export async function execute(call: Call): Promise<number> {
   const targets = targetsOf(call, loaded, policy, subject);
   noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
-  if (targets.some(({ timeout }) => timeout === undefined))
+  if (targets.some((target) => target.policy === undefined))
     writeLine(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
-  const found = grouped(targets, ({ timeout }) => String(timeout)).flatMap((group) =>
-    drainRisks(call, loaded.objects, namesOf(group), group[0].timeout),
+  const found = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
+    drainRisks(call, loaded.objects, namesOf(group), group[0].policy),
   );
   // A job can span nodes with different timeouts.
   const risks = grouped(found, ({ pod, job, detail }) => `${job ? pod.split('/')[0] : pod} ${detail}`).map(([first]) => first);
@@ -101,18 +101,16 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
 /** A pool, or else a node. Without a name: all pools, or all nodes if there are no pools. */
 function targetsOf(call: Call, loaded: LoadedPools, policy: PoolPolicy, subject: string | undefined): readonly Target[] {
   const { pools, objects } = loaded;
-  const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
-  const timeout = isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
   const byPool = pools.map((pool) =>
     pool.members().map((member): Target => {
       const { name, phase, isUpdated = phase === 'Idle' } = member;
-      return { pool: pool.name, node: name, needsUpdate: !isUpdated, timeout: member.drainTimeout(policy) };
+      return { pool: pool.name, node: name, needsUpdate: !isUpdated, policy: member.drainPolicy(policy) };
     }),
   );
   const inPools = new Set(namesOf(byPool.flat()));
   const others = [...new Set(objects.nodes.flatMap((node) => nameOf(node) || []))]
     .filter((node) => !inPools.has(node))
-    .map((node): Target => ({ pool: undefined, node, needsUpdate: false, timeout }));
+    .map((node): Target => ({ pool: undefined, node, needsUpdate: false, policy: ifGiven(policy) }));
   // Before a rollout no node needs the update yet, and all of them will.
   const pending = byPool.flatMap((all) =>
     all.some(({ needsUpdate }) => needsUpdate) ? all.filter(({ needsUpdate }) => needsUpdate) : all,

@@ -8,7 +8,6 @@ import {
   nodePools,
   type PoolPolicy,
   readConductorRecord,
-  resolvePolicy,
   runningPolicy,
 } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
@@ -17,9 +16,9 @@ import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { refuseCommands, warnOfDroppedCalls, warnOfUnknownCalls, withoutCalls } from '../conductor/calls.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
-import { type ObjectsOf, Reporter } from '../conductor/reporter.js';
+import { drainPolicyOf, type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import { outlastRestart, readLease, refuseOtherKinds, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
-import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
+import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
 import { detailOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
@@ -32,7 +31,7 @@ import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 
 const onlyHeldNodesLeft = 3;
 
-/** Selects the nodes of a manual pool one after another, as the policy allows. */
+/** Drains and selects the nodes of a manual pool one after another, as the policy allows. */
 export const execute = (call: Call): Promise<number> =>
   withProbes(call, async (probes) => {
     const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
@@ -52,7 +51,7 @@ export const execute = (call: Call): Promise<number> =>
       const patiently = <T>(check: () => Promise<T>): Promise<T> => outlastRestart(check, cluster, pool, policy, restart);
       try {
         policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
-        warnOfIgnoredKeys(call, policy);
+        reviewConductorPolicy(call, policy);
         if (dryRun !== 'client') await patiently(() => requireRights(cluster, pool, policy));
         if (dryRun !== 'none') policy = withoutCalls(call, policy);
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
@@ -121,6 +120,7 @@ const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): Kub
   get: (resource, object, options) => target.get(resource, object, { ...options, timeoutMilliseconds }),
   list: (resource, options) => target.list(resource, { ...options, timeoutMilliseconds }),
   create: (resource, object, options) => target.create(resource, object, { ...options, timeoutMilliseconds }),
+  evict: (pod, options) => target.evict(pod, { ...options, timeoutMilliseconds }),
   patch: (resource, object, patch, options) => target.patch(resource, object, patch, { ...options, timeoutMilliseconds }),
 });
 
@@ -191,10 +191,11 @@ async function ask(call: Call, pool: string, policy: PoolPolicy, plan: Conductor
   const { nodes, maxUnavailable } = plan;
   const names = nodes
     .filter(
-      ({ state, blocker }) => (state === 'waiting' && blocker?.code !== 'HELD' && blocker?.code !== 'SET_ASIDE') || state === 'selected',
+      ({ state, blocker }) =>
+        (state === 'waiting' && blocker?.code !== 'HELD' && blocker?.code !== 'SET_ASIDE') || state === 'selected' || state === 'draining',
     )
     .map(({ name }) => name);
-  const risks = drainRisks(call, objectsOf(names), names, resolvePolicy(policy).drainTimeoutMilliseconds);
+  const risks = drainRisks(call, objectsOf(names), names, drainPolicyOf(plan, policy));
   call.stderr.write(textOf(riskBlocks(risks, false)));
   const which = names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);

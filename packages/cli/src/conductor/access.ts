@@ -10,8 +10,11 @@ export const clusterRules: readonly AccessRule[] = [
   { apiGroups: ['policy'], resources: ['poddisruptionbudgets'], verbs: ['list', 'watch'] },
 ];
 
-/** The manifests grant this too. Without it, `roll` does not notice pods that are tied to their node. */
-export const optionalRules: readonly AccessRule[] = [{ apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] }];
+/** The manifests grant these too. Without them, `roll` does not notice pods that are tied to their node, and only selects nodes. */
+export const optionalRules: readonly AccessRule[] = [
+  { apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] },
+  { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] },
+];
 
 /** Optional, for `waitForPods`: to tell a scale-down from pods that are not created. */
 export const workloadRules: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];

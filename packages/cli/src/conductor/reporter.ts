@@ -9,7 +9,6 @@ import {
   forecastConductor,
   type NodeObjects,
   type PoolPolicy,
-  resolvePolicy,
 } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { shorten, writeLine } from '../output/sanitize.js';
@@ -21,6 +20,10 @@ import { awaitsAnswer, countsOf, expectedEnd, type Progress, progressView, skipO
 
 /** Returns what the drain check needs for some nodes. */
 export type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
+
+/** machine-controller-manager ends every drain by force. */
+export const drainPolicyOf = ({ warnings }: ConductorPlan, policy: PoolPolicy): PoolPolicy =>
+  warnings?.some(({ code }) => code === 'SELECTS_ONLY') ? { ...policy, onDrainTimeout: 'force' } : policy;
 
 const maxLinesOfOneKind = 10;
 const linesOfOutput = 5;
@@ -52,19 +55,24 @@ export class Reporter {
   /** Reports what has happened since the last plan, and the pods that this one puts at risk. */
   beforeWrites(plan: ConductorPlan, objectsOf: ObjectsOf): void {
     this.warnAbout(plan);
-    const names = plan.writes.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
+    const names = plan.writes
+      .filter(({ purpose, object }) => purpose === 'cordon' || (purpose === 'select' && !this.running.has(object.name)))
+      .map(({ object }) => object.name);
     for (const node of plan.nodes) if (!names.includes(node.name)) this.logChange(node, plan);
     if (names.length === 0 || !this.isNew('risks', names.join())) return;
     const stderr = { write: (text: string) => this.view.log(text.trimEnd(), this.call.stderr) };
-    const risks = drainRisks({ ...this.call, stderr }, objectsOf(names), names, resolvePolicy(this.policy).drainTimeoutMilliseconds);
+    const risks = drainRisks({ ...this.call, stderr }, objectsOf(names), names, drainPolicyOf(plan, this.policy));
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
     for (const line of limited(lines, 'drain-check')) this.warn(line);
   }
 
   written({ purpose, object: { name } }: ConductorWrite, suffix = ''): void {
-    if (purpose === 'select') {
+    if (purpose === 'select' || purpose === 'cordon') {
       this.running.add(name);
-      this.log(`node/${name} selected${suffix}`);
+      this.log(`node/${name} ${purpose === 'select' ? 'selected' : 'cordoned'}${suffix}`);
+    } else if (purpose === 'give-back') {
+      this.running.delete(name);
+      this.log(`node/${name} uncordoned${suffix}`);
     } else if (purpose === 'close') {
       this.log(`node/${name} closed to new pods${suffix}, so that its jobs can finish`);
     } else if (purpose === 'open') {
@@ -111,6 +119,8 @@ export class Reporter {
   private logChange({ name, state, blocker, ...node }: ConductorNode, { record }: ConductorPlan): void {
     const detail = node.detail && shorten(node.detail);
     if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined)) this.log(`node/${name} failed: ${detail}`);
+    if (state === 'draining' && detail !== undefined && this.isNew(`drain/${name}`, detail.split(':')[0]))
+      this.log(`node/${name} waits: ${detail}`);
     const isKeptBack = state !== 'failed' && state !== 'waiting' && blocker !== undefined;
     if (this.isNew(`verdict/${name}`, isKeptBack && !awaitsAnswer(blocker) ? detail : undefined))
       this.log(`node/${name} is not back: ${detail}`);

@@ -34,6 +34,27 @@ export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: Pool
   for (const { detail, help } of policyWarnings(policy, 'manual')) writeLine(stderr, `warning: ${prefix}${detail}; ${help}`);
 }
 
+/** What `roll` and the conductor's manifests say about a policy. */
+export function reviewConductorPolicy(call: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
+  warnOfIgnoredKeys(call, forGardener(policy));
+  for (const warning of deletionWarnings(policy)) writeLine(call.stderr, `warning: ${warning}`);
+}
+
+/** @throws Problem `POLICY_INVALID` if the policy lets pods stay. */
+export function forGardener(policy: PoolPolicy): PoolPolicy {
+  if (policy.drainPodSelector === undefined) return policy;
+  const detail = "drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes";
+  throw new Problem('POLICY_INVALID', { where: '--policy', detail, help: 'remove it, or name an InPlacePool' });
+}
+
+/** The keys that ask for force without saying so. */
+export const deletionWarnings = (policy: PoolPolicy): readonly string[] =>
+  (['drainTimeout', 'drainTimeoutMilliseconds', 'drainDespiteImpossibleBudgets'] as const)
+    .filter((key) => policy.onDrainTimeout === undefined && [policy[key] ?? []].flat().some((value) => value !== false))
+    .map((key) => `${key} ${deletesProtectedPods}; set onDrainTimeout to give-back or wait to keep them, or to force to confirm`);
+
+export const deletesProtectedPods = 'lets a drain delete protected pods, whose eviction is refused';
+
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   const files = await readTexts(call, path);
   // An empty file is more likely the result of a failed command than a wish to drop all windows and canaries.

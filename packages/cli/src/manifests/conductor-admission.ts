@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-/** The conductor's labels and annotations on a Node: the selection, the request to stage, and a canary's protection from the autoscaler. */
+/** The conductor's labels and annotations on a Node: the selection, its drain, the request to stage, and a canary's protection. */
 const ownMarks = {
   labels: [marks.selected],
   annotations: [
@@ -9,6 +9,9 @@ const ownMarks = {
     marks.autoscalerPrevious,
     'inplace.gardener.cloud/canary-protection',
     marks.stagingRequest,
+    marks.cordonOwner,
+    marks.drain,
+    marks.drainRefused,
   ],
 };
 
@@ -36,12 +39,12 @@ const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
 
 const isUnchanged = (path: string): string => `${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`;
 
-/** The taint that closes a node names its owner. No other taint may change, and no other field of `spec`. */
+/** The taint that closes a node names its owner. No other taint may change, and no other field of `spec` but the cordon. */
 function onlyOwnTaint(owner: string): readonly object[] {
   const others = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
-  const message = `the conductor may not change spec, except for the taint ${marks.closed}=${owner}:NoSchedule`;
+  const message = `the conductor may not change spec, except for its cordon and the taint ${marks.closed}=${owner}:NoSchedule`;
   return [
-    refusing(unchangedExcept('dyn(object).?spec', 'dyn(oldObject).?spec', 'key == "taints"'), message),
+    refusing(unchangedExcept('dyn(object).?spec', 'dyn(oldObject).?spec', 'key in ["taints", "unschedulable"]'), message),
     refusing(`${others('object')} == ${others('oldObject')}`, message),
   ];
 }
@@ -51,12 +54,32 @@ const taintsOf = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 
 const isOwnTaint = (owner: string): string =>
   `taint.key == "${marks.closed}" && taint.?value.orValue("") == "${owner}" && taint.effect == "NoSchedule"`;
 
-/** A node that has left the pool while it was closed may still be opened. */
+const cordonOwnerOf = (object: 'object' | 'oldObject'): string =>
+  `${fieldOf(object, 'metadata.annotations')}[?"${marks.cordonOwner}"].orValue("")`;
+
+const isCordoned = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 'spec.unschedulable')}.orValue(false)`;
+
+const isReleased = (owner: string): string =>
+  `${cordonOwnerOf('oldObject')} == "${owner}" && ${cordonOwnerOf('object')} == "" && (${isCordoned('oldObject')} || !${isCordoned('object')})`;
+
+/** A cordon comes and goes with its owner's name, so the conductor can neither lift nor adopt that of anyone else. */
+function onlyOwnCordon(owner: string): object {
+  const isSame = `${isCordoned('object')} == ${isCordoned('oldObject')} && ${cordonOwnerOf('object')} == ${cordonOwnerOf('oldObject')}`;
+  const isCandidate = `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.candidate}"].hasValue()`;
+  const isTaken = `${isCandidate} && !${isCordoned('oldObject')} && ${isCordoned('object')} && ${cordonOwnerOf('object')} == "${owner}"`;
+  return refusing(
+    `(${isSame}) || (${isTaken}) || (${isReleased(owner)})`,
+    'the conductor may cordon only candidates, and lift only its own cordon',
+  );
+}
+
+/** A node that has left the pool while it was closed or cordoned may still be given back. */
 function onlyOwnPool(pool: string, owner: string): object {
   const isClosed = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
+  const isGivenBack = [isReleased(owner), isUnchanged('metadata.labels'), isUnchanged('spec.taints')];
   const isOpened = [isClosed('oldObject'), `!${isClosed('object')}`, isUnchanged('metadata.labels'), isUnchanged('metadata.annotations')];
   return refusing(
-    `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')})`,
+    `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
     `the conductor may change only nodes of pool ${pool}`,
   );
 }
@@ -79,6 +102,7 @@ export function conductorAdmission(pool: string, { name, namespace }: { name: st
       onlyOwnKeys('labels'),
       onlyOwnKeys('annotations'),
       ...onlyOwnTaint(name),
+      onlyOwnCordon(name),
       ...foreignFields.map((path) => refusing(isUnchanged(path), `the conductor may not change ${path}`)),
     ],
   };

@@ -5,7 +5,7 @@ import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
-import { readPolicy, warnOfIgnoredKeys } from '../files/read-policy.js';
+import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
 import { locatingProblems, mebibytesOf } from './programs.js';
 
@@ -36,7 +36,7 @@ export async function conductor(call: Call): Promise<readonly Manifest[]> {
   const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
   const policy = await readPolicy(call);
   refuseCommands(policy, '--policy');
-  warnOfIgnoredKeys(call, policy);
+  reviewConductorPolicy(call, policy);
   warnOfUnmountedDirectories(call, policy);
   return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
 }
@@ -86,7 +86,7 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
     }),
     ...accessManifests({ program: name, namespace: 'default', rules: eventAccess, subject }),
     ...callSecretAccess(policy).flatMap((access) => accessManifests({ program: name, name: `${name}:calls`, subject, ...access })),
-    // The conductor may be evicted at any moment, by a drain of its own as well.
+    // The conductor may be evicted at any moment, also from a node that it has selected.
     ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),
   ];
 }

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { checkDrain, type DrainRisk, type NodeObjects } from '@gardener-inplace/state-machine';
+import { checkDrain, type DrainRisk, type NodeObjects, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';
@@ -13,7 +13,7 @@ export function drainRisks(
   call: Pick<Call, 'flags' | 'stderr' | 'now'>,
   { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
   nodeNames: readonly string[],
-  drainTimeoutMilliseconds?: number,
+  policy: PoolPolicy | undefined,
 ): readonly DrainRisk[] {
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
   // If no node declares anything the mechanism is off, and the scheduler ignores what pods need.
@@ -30,7 +30,7 @@ export function drainRisks(
     { nodes, pods, budgets, volumes },
     {
       nodeNames: nodeNames.filter((name) => present.has(name)),
-      drainTimeoutMilliseconds,
+      policy,
       now: nowOf(call),
       ...(isDeclaring && { requiredFeatures }),
     },

@@ -47,12 +47,12 @@ export function forecastPools(
     pods: objects.pods,
   };
   return pools.map((pool) => {
-    const { isConducted, policy, rollout, drainTimeoutMilliseconds, caveats } = pool.forecast(call, options);
+    const { isConducted, policy, rollout, caveats } = pool.forecast(call, options);
     for (const caveat of caveats) writeLine(call.stderr, notes[caveat](pool.name));
     for (const { detail, help } of rollout.warnings ?? []) writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
     if (isConducted) warnOfIgnoredKeys(call, policy, `pool ${pool.name}: `);
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
-    const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, drainTimeoutMilliseconds);
+    const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
     const { namespace, name, advice } = pool;
     return { namespace, pool: name, isConducted, policy: withNamesOnly(policy), rollout: advisedForecast(rollout, advice), risks };
   });

@@ -55,8 +55,8 @@ export interface PoolMember {
   readonly isUpdated?: boolean;
   /** What a retry claims the node for. Undefined if Gardener's components drain it, which use no claims. */
   readonly target: string | undefined;
-  /** In milliseconds. Undefined if it is unknown. */
-  drainTimeout(policy: PoolPolicy): number | undefined;
+  /** The policy as it applies to the node's drain. Undefined if it is unknown how that ends. */
+  drainPolicy(policy: PoolPolicy): PoolPolicy | undefined;
 }
 
 /** The state of a pool, with commands in its sentences. */

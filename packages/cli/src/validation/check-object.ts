@@ -18,6 +18,7 @@ import {
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { type CheckedKind, kindError, kindOf } from '../files/kinds.js';
+import { deletesProtectedPods } from '../files/read-policy.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 
@@ -74,16 +75,28 @@ export function checkObject(object: Plain, old: Plain | undefined, profiles: Pro
   if (kind === 'Shoot') {
     const cloudProfile = profiles?.ofShoot(object);
     const { allowed, errors, unresolved, old: completed } = reviewShoot({ old, shoot: object, cloudProfile }, options);
-    if (allowed && cloudProfile === undefined) return { depth: 'rules', errors, note: withoutProfile(unresolved) };
-    return { depth: 'rules', errors, note: assumedVersions(old as Shoot | undefined, versionsIn(completed)) };
+    const warnings = (allowed ? ((object as unknown as Shoot).spec?.provider?.workers ?? []) : [])
+      .filter(({ updateStrategy }) => updateStrategy?.includes('InPlace'))
+      .flatMap(({ name, machineControllerManager }) => drainLimitWarnings(`pool ${name}`, machineControllerManager));
+    if (allowed && cloudProfile === undefined) return { depth: 'rules', errors, warnings, note: withoutProfile(unresolved) };
+    return { depth: 'rules', errors, warnings, note: assumedVersions(old as Shoot | undefined, versionsIn(completed)) };
   }
   const structure = checkStructure(kind, object);
   if (structure.length > 0) return { depth: 'rules', errors: structure };
   const check = rules[kind];
   const profile = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
   const errors = check === undefined ? [] : check({ object, old, profile, options });
-  if (errors !== undefined) return { depth: 'rules', errors };
+  const { strategy, template } = (kind === 'MachineDeployment' && (object as Partial<MachineDeployment>).spec) || {};
+  const warnings = strategy?.type === 'InPlaceUpdate' ? drainLimitWarnings('spec.template', template?.spec) : [];
+  if (errors !== undefined) return { depth: 'rules', errors, warnings };
   return { depth: 'structure', errors: [], note: 'only the structure is checked; its parent is needed too (--cloudprofile)' };
 }
+
+const drainLimitWarnings = (place: string, settings: object | undefined): readonly string[] =>
+  Object.keys(settings ?? {})
+    .filter((key) => ['machineDrainTimeout', 'drainTimeout', 'maxEvictRetries'].includes(key))
+    .map(
+      (key) => `${place}: ${key} ${deletesProtectedPods}; to keep them, use kubectl inplace roll, or the controller with onDrainTimeout`,
+    );
 
 const before = <T>(old: T | undefined): { readonly old?: T } => (old === undefined ? {} : { old });

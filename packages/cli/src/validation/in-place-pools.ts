@@ -2,6 +2,7 @@ import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
 import { checkPolicy, policyWarnings } from '@gardener-inplace/state-machine';
 import { type FieldError, reviewInPlacePool } from '@gardener-inplace/validation';
 import type { FileObject } from '../files/read-objects.js';
+import { deletionWarnings } from '../files/read-policy.js';
 import { lostFeatures } from '../pools/in-place-facts.js';
 import type { Checked } from './check-object.js';
 
@@ -51,6 +52,7 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, 
     warnings: [
       ...warnings,
       ...skipped.map(({ detail, help }) => `spec.policy: ${detail}; ${help}`),
+      ...(policy.ok ? deletionWarnings(policy.value) : []).map((warning) => `spec.policy: ${warning}`),
       ...lostFeatures({ pool, pools: [pool], nodes, pods }),
     ],
     note: pool.spec.kubernetesVersion === undefined ? undefined : gap,

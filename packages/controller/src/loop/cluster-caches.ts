@@ -26,13 +26,16 @@ export const poolNamesOf = (node: KubeObject | undefined): readonly string[] => 
   return name === undefined ? [] : [name];
 };
 
-/** Whether anything has closed, selected or claimed the node for an update. */
+/** Whether anything has closed, cordoned, selected or claimed the node for an update. */
 export function isTaken(node: CheckedObject<Node>): boolean {
   const { phase, marks: found } = decodeNode(node);
   // A drain of machine-controller-manager goes on by the condition, even without the labels.
   const isDraining = found.reason === 'SelectedForUpdate' || found.reason === 'DrainSuccessful';
   const isClosed = node.value?.spec?.taints?.some(({ key }) => key === marks.closed) === true;
-  return holdsSlot(phase) || isDraining || isClosed || found.selected || node.metadata.annotations?.[marks.target] !== undefined;
+  const isCordoned = found.cordoned && found.cordonOwner !== undefined;
+  return (
+    holdsSlot(phase) || isDraining || isCordoned || isClosed || found.selected || node.metadata.annotations?.[marks.target] !== undefined
+  );
 }
 
 export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';

@@ -57,6 +57,12 @@ interface Answer {
 }
 
 export function answerOf(result: EvictionOutcome): Answer {
+  const { message = '' } = 'error' in result ? result.error : 'message' in result ? result : {};
+  // A webhook or an admission policy may refuse with any status. One that migrates the pod itself must not be asked too often.
+  if (/denied (the )?request/.test(message)) {
+    const outcome = result.outcome === 'blocked' || result.outcome === 'throttled' ? result.outcome : 'error';
+    return { outcome, detail: message, seconds: Math.max(slowRetrySeconds, 'retryAfterSeconds' in result ? result.retryAfterSeconds : 0) };
+  }
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
@@ -71,10 +77,9 @@ export function answerOf(result: EvictionOutcome): Answer {
         seconds: result.retryAfterSeconds,
       };
     case 'throttled':
-      // A webhook that migrates the pod itself answers this way too. Frequent retries could start a second migration.
       return {
         outcome: 'throttled',
-        detail: 'the API server or an admission webhook asked to retry later',
+        detail: message || 'the API server or an admission webhook asked to retry later',
         seconds: Math.max(slowRetrySeconds, result.retryAfterSeconds),
       };
     case 'severalBudgets':

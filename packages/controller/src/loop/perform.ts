@@ -96,7 +96,7 @@ async function request(write: Write, { control, target, ownWrites, evictions }: 
     }
     case 'check-drained': {
       const { items } = await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${object.name}`, signal });
-      const left = podsToDrain(items, write.cordonedSince);
+      const left = podsToDrain(items, write.cordonedSince, write.podSelector);
       return left.length === 0 ? done : overtaken(`${left.length} pods are on node ${object.name} again`);
     }
   }

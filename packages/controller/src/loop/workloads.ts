@@ -1,5 +1,6 @@
 // The pods, budgets and volumes that the drains of some nodes depend on. The cost follows those nodes, not the cluster.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects } from '@gardener-inplace/state-machine';
 import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
@@ -30,7 +31,18 @@ export function objectsOf(
     !nodeNames.has(nodeNameOf(pod)) && (uncounted.has(namespaceOf(pod)) || isRelated?.(pod) === true);
   const others = uncounted.size === 0 && isRelated === undefined ? [] : caches.pods.list().filter(isNeeded);
   const volumes = caches.volumes.list().filter(({ spec }) => namespaces.has(spec?.claimRef?.namespace ?? ''));
-  return { pods: valuesOf([...own, ...others]), budgets, volumes };
+  return { pods: valuesOf([...new Set([...own, ...others, ...unplacedPods(caches, budgets)])]), budgets, volumes };
+}
+
+/** Pods without a node whose budget allows nothing. They show that a drain lacks room. */
+export function unplacedPods(caches: ClusterCaches, budgets: readonly PodDisruptionBudget[]): readonly CheckedObject<Pod>[] {
+  const closed = groupBy(
+    budgets.filter(({ status }) => status?.disruptionsAllowed === 0),
+    namespaceOf,
+  );
+  return podsOn(caches, '').filter((pod) =>
+    closed.get(namespaceOf(pod))?.some(({ spec }) => matches(spec?.selector ?? {}, pod.metadata.labels ?? {})),
+  );
 }
 
 export const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';

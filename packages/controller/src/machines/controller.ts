@@ -79,6 +79,8 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     const found = typeof policy === 'function' ? policy(pool) : policy;
     refuseTypos('runPoolController', found);
     refuseCommands('runPoolController', found);
+    if (found.drainPodSelector !== undefined)
+      throw new TypeError("runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.");
     return found;
   };
   if (typeof policy !== 'function') policyOf('');

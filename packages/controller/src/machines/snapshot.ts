@@ -15,6 +15,7 @@ import {
 } from '@gardener-inplace/state-machine';
 import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { volumesOn } from '../loop/volume-cache.js';
+import { unplacedPods } from '../loop/workloads.js';
 import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
 
 export interface SnapshotFacts {
@@ -54,6 +55,7 @@ export function snapshotOf(
     poolRecordOf(deployments)?.progress !== undefined || nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   const awayElsewhere = nodesAway(caches).filter((name) => !names.has(name));
   const siblings = needsOtherPods && isRolling() ? siblingsOf(caches, pods, deployments) : [];
+  const guarding = isRolling() ? valuesOf(caches.budgets.list()) : [];
   const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
   const elsewhere = [...awayElsewhere, ...(peers?.otherNodes.map(({ metadata }) => metadata.name ?? '') ?? [])];
   return {
@@ -62,11 +64,12 @@ export function snapshotOf(
     machines: [...machines, ...adoptable.machines],
     nodes,
     pods,
-    otherPods: [...new Set([...siblings, ...elsewhere.flatMap(podsOf)])],
+    otherPods: [...new Set([...siblings, ...elsewhere.flatMap(podsOf), ...unplacedPods(caches, guarding)])],
     budgets: caches.budgets.list(),
     volumes: volumesOn(caches.volumes, nodes),
     awayElsewhere,
     ...peers,
+    ...(guarding.length > 0 && { otherNodes: caches.nodes.list().filter(({ metadata }) => !names.has(metadata.name ?? '')) }),
     evictions,
     isMachineControllerRunning,
     leader: 'gardener-inplace-controller',

@@ -1,5 +1,5 @@
 import { marks, requireOptions } from '@gardener-inplace/api';
-import type { Check, Clock, EventRecorder, KubeClient, Metrics } from '@gardener-inplace/kube-runtime';
+import type { Check, Clock, EventRecorder, KubeClient, KubeObject, Metrics } from '@gardener-inplace/kube-runtime';
 import {
   type Call,
   type CallAnswer,
@@ -15,6 +15,7 @@ import {
   type PoolStatus,
   readConductorRecord,
   runningPolicyWrites,
+  type Write,
 } from '@gardener-inplace/state-machine';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { Step } from '../loop/driver.js';
@@ -54,7 +55,7 @@ export interface ConductorOptions {
   readonly onStart?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => Promise<void> | void) | undefined;
   /** Called before the writes of each plan, with the same arguments as `onStart`. */
   readonly onPlan?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => void) | undefined;
-  /** Called after each write that the server accepted. */
+  /** Called after each write that the server accepted. Evictions are left out, here and in the plans of the other callbacks. */
   readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
   /** Called when a plan has been applied completely. The snapshot holds only the objects that concern the pool. */
   readonly onApplied?: ((plan: ConductorPlan, snapshot: ConductorSnapshot) => void) | undefined;
@@ -68,9 +69,9 @@ export interface ConductorOptions {
 }
 
 /**
- * Selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does. It needs no Machine objects. Resolves with the
- * first final plan, or with undefined once the signal aborts. A write that is on its way is not aborted. However it ends, it first opens
- * the nodes that are closed to new pods.
+ * Drains and selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does. Without the right to evict pods it only
+ * selects them. It needs no Machine objects. Resolves with the first final plan, or with undefined once the signal aborts. A write that is
+ * on its way is not aborted. However it ends, it first gives back the nodes that it has closed or cordoned and not yet selected.
  *
  * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError `LEASE_MISSING` if the pool's Lease does not
  * exist and may not be created; TypeError if an option is invalid.
@@ -103,43 +104,51 @@ const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {
   stage: 'configure',
   close: 'configure',
   open: 'configure',
+  cordon: 'drain',
+  'give-back': 'configure',
+  note: 'configure',
 };
 
-/** A conductor only selects nodes; machine-controller-manager drains and updates them. */
 function manualPool(
   { pool, policy = {}, dryRun, onWrite }: ConductorOptions,
   unused: UnusedMarks,
 ): NodePoolKind<ConductorPlan, ConductorSnapshot> {
   /** The limit holds only if the conductor stops at its first failed write. */
-  const stepOf = (write: ConductorWrite): Step => ({
-    kind: kinds[write.purpose],
-    subject: `${write.resource.kind}/${write.object.name}`,
-    why: write.purpose === 'select' ? `selected for the update of pool ${pool}` : write.purpose.replaceAll('-', ' '),
-    writes: [write],
-    isRequired: true,
-    isRecord: write.purpose === 'record',
-    onApplied: () => onWrite?.(write),
-    doesWithout: (refusal) => unused.isDenied(write, refusal),
-  });
+  function stepOf(write: ConductorWrite | (Write & { readonly purpose: 'drain' })): Step {
+    const step = { subject: `${write.resource.kind}/${write.object.name}`, writes: [write], isRequired: write.verb !== 'evict' };
+    if (write.purpose === 'drain') return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
+    const refusal = (write.body as KubeObject).metadata?.annotations?.[marks.drainRefused]?.replace(/^\S+ /, '');
+    return {
+      ...step,
+      kind: refusal === undefined ? kinds[write.purpose] : 'give-up',
+      why: refusal ?? (write.purpose === 'select' ? `selected for the update of pool ${pool}` : write.purpose.replaceAll('-', ' ')),
+      isRecord: write.purpose === 'record',
+      onApplied: () => onWrite?.(write),
+      doesWithout: (denial) => unused.isDenied(write, denial),
+    };
+  }
   return {
     pool,
     policy,
     labels: { [marks.pool]: pool },
     lease: conductorLease(pool),
     evictedWorkloads: (lease) => evictedWorkloads({ lease }),
-    async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, replicas }) {
+    async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, evictions, otherNodes, replicas }) {
       const facts = { isAfterGap, unwritable, answers: dryRun === undefined ? answers : undefined, replicas: await replicas(objects) };
-      const snapshot = { ...objects, pool, ...facts, isStagingDenied: unused.wasDenied('stage') };
-      const found = planConductor(snapshot, policy, now);
-      unused.note(snapshot, found);
+      const snapshot = { ...objects, pool, ...facts, otherNodes: otherNodes(), isStagingDenied: unused.wasDenied('stage') };
+      const found = planConductor({ ...snapshot, evictions: (await unused.mayDrain(evictions)) ? evictions : undefined }, policy, now);
       const forPolicy = isFirst ? runningPolicyWrites(snapshot, found, policy) : [];
       // The plan still waits for the checks and hooks that this write takes out of the record.
-      const plan =
-        forPolicy.length > 0 && found.blocker?.code === 'CHECK_MISSING'
-          ? { ...found, writes: forPolicy, blocker: undefined, requeueAt: now.toISOString(), poolStatus: unblocked(found.poolStatus) }
-          : { ...found, writes: [...forPolicy, ...unused.allowed(found.writes)] };
+      const isStale = forPolicy.length > 0 && found.blocker?.code === 'CHECK_MISSING';
+      const writes = [...forPolicy, ...(isStale ? [] : found.writes.filter(({ purpose }) => !unused.wasDenied(purpose)))];
+      const plan = {
+        ...found,
+        writes: writes.filter((write) => write.purpose !== 'drain'),
+        ...(isStale && { blocker: undefined, requeueAt: now.toISOString(), poolStatus: unblocked(found.poolStatus) }),
+      };
+      unused.note(snapshot, plan);
       const requeueAt = plan.requeueAt === undefined ? Infinity : Date.parse(plan.requeueAt);
-      return { plan, snapshot, steps: plan.writes.map(stepOf), requeueAt, stored: () => storedIn(objects), isReleasedByOthers: true };
+      return { plan, snapshot, steps: writes.map(stepOf), requeueAt, stored: () => storedIn(objects), isReleasedByOthers: true };
     },
   };
 }

@@ -1,17 +1,19 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient, listAll, systemClock } from '@gardener-inplace/kube-runtime';
+import { own } from '@gardener-inplace/api/helpers';
+import { type Clock, isKubeError, type KubeClient, listAll, missingAccess, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   conductorLease,
   type ConductorPlan,
   type ConductorSnapshot,
   type ConductorWrite,
+  type EvictionAnswer,
   withdrawalWrites,
 } from '@gardener-inplace/state-machine';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
 
-/** Looks after the marks that a conductor sets ahead of a drain: the taint that closes a node, and the request to stage. It is safe to lose. */
+/** Looks after the marks that a conductor sets ahead of a selection: taint, request to stage and cordon. Its state is safe to lose. */
 export interface UnusedMarks {
   /** Call it with each plan. */
   note(snapshot: ConductorSnapshot, plan: ConductorPlan): void;
@@ -20,9 +22,9 @@ export interface UnusedMarks {
   /** Whether the server denies setting such a mark, as an admission policy of an earlier release does. */
   isDenied(write: ConductorWrite, refusal: Refusal): boolean;
   /** Whether writes with this purpose were just denied. */
-  wasDenied(purpose: ConductorWrite['purpose']): boolean;
-  /** The writes without those that were just denied. */
-  allowed(writes: readonly ConductorWrite[]): readonly ConductorWrite[];
+  wasDenied(purpose: string): boolean;
+  /** Whether the conductor may cordon nodes and evict pods. */
+  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>): Promise<boolean>;
   /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
   withdraw(): Promise<void>;
 }
@@ -37,6 +39,15 @@ interface Options {
   readonly onWarning?: ((text: string) => void) | undefined;
 }
 
+/** What a conductor does without if it is denied, and what that is good for. */
+const optional: Readonly<Record<string, (node: string) => readonly [what: string, help: string]>> = {
+  close: (node) => [`close node ${node} to new pods`, 'let its jobs finish'],
+  stage: (node) => [`ask node ${node} to stage its update`, 'let nodes download before their drain'],
+  cordon: (node) => [`cordon node ${node}`, 'drain nodes before they are selected'],
+};
+
+const evictionRule = { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] };
+
 const retryMilliseconds = 60_000;
 /** Well within the 30 seconds that a pod has to stop. */
 const withdrawMilliseconds = 10_000;
@@ -44,10 +55,11 @@ const withdrawMilliseconds = 10_000;
 const attempts = 5;
 
 export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, onWrite, onWarning }: Options): UnusedMarks {
-  const deniedAt = new Map<ConductorWrite['purpose'], number>();
+  const deniedAt = new Map<string, number>();
   const wasDenied: UnusedMarks['wasDenied'] = (purpose) => clock.monotonic() - (deniedAt.get(purpose) ?? -Infinity) < retryMilliseconds;
   let mayBeMarked = false;
   let hasBegun = false;
+  let review = { at: -Infinity, mayEvict: dryRun === 'client' };
 
   /** Returns why marks may be left. */
   async function takeBack(signal: AbortSignal): Promise<string | undefined> {
@@ -65,25 +77,34 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   return {
     note({ nodes }, { writes }) {
       mayBeMarked ||=
-        writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage') ||
+        writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage' || purpose === 'cordon') ||
         nodes.some(
           ({ metadata, spec }) =>
-            metadata?.annotations?.[marks.stagingRequest] ?? spec?.taints?.some((taint) => taint?.key === marks.closed),
+            metadata?.annotations?.[marks.stagingRequest] ??
+            metadata?.annotations?.[marks.drain] ??
+            spec?.taints?.some((taint) => taint?.key === marks.closed),
         );
     },
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
-      if ((purpose !== 'close' && purpose !== 'stage') || error === undefined || ![400, 403, 422].includes(error.code)) return false;
-      const [what, help] =
-        purpose === 'close'
-          ? [`close node ${object.name} to new pods`, 'let its jobs finish']
-          : [`ask node ${object.name} to stage its update`, 'let nodes download before their drain'];
+      const [what, help] = own(optional, purpose)?.(object.name) ?? [];
+      if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code)) return false;
+      // One node that refuses writes must not make the conductor hand over the others with their pods.
+      if (purpose === 'cordon' && !error.message.includes('the conductor may')) return false;
       if (!deniedAt.has(purpose)) onWarning?.(`may not ${what} (${error.message}); apply the manifests again to ${help}`);
       deniedAt.set(purpose, clock.monotonic());
       return true;
     },
     wasDenied,
-    allowed: (writes) => writes.filter(({ purpose }) => !wasDenied(purpose)),
+    async mayDrain(evictions) {
+      const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
+      if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
+        // Without an answer the conductor tries, because a drain can be called off and a selection cannot.
+        const missing = await missingAccess(target, [evictionRule]).catch(() => (isForbidden ? [evictionRule] : []));
+        review = { at: clock.monotonic(), mayEvict: missing.length === 0 };
+      }
+      return review.mayEvict && !wasDenied('cordon');
+    },
     async withdraw() {
       if (!hasBegun || !mayBeMarked || dryRun !== undefined) return;
       const signal = AbortSignal.timeout(withdrawMilliseconds);
@@ -97,7 +118,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
         if (failure === undefined) return;
       }
       onWarning?.(
-        `nodes of pool ${pool} may still be closed or asked to stage (${failure}); run again, or remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
+        `nodes of pool ${pool} may still be cordoned, closed or asked to stage (${failure}); run again, or uncordon those that are not selected and remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
       );
     },
   };

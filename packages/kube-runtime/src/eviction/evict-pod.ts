@@ -35,13 +35,13 @@ export type EvictionOutcome =
       /** How long to wait: what the server asks for, or else 5. */
       readonly retryAfterSeconds: number;
     }
-  /** The server is throttling requests. */
-  | { readonly outcome: 'throttled'; readonly retryAfterSeconds: number }
+  /** The server is throttling requests, or a webhook has refused with 429. */
+  | { readonly outcome: 'throttled'; readonly retryAfterSeconds: number; readonly message?: string }
   /** More than one budget covers the pod: the server evicts none of those, until somebody changes the budgets. */
   | { readonly outcome: 'severalBudgets'; readonly message: string }
   /** The namespace is being deleted, and the pod with it. */
   | { readonly outcome: 'namespaceTerminating'; readonly retryAfterSeconds: number }
-  /** No right to create pods/eviction. */
+  /** No right to create pods/eviction, or a webhook has refused with 403. */
   | { readonly outcome: 'forbidden'; readonly message: string }
   /** Anything else. `mayRetry` for a server in trouble or a broken connection. */
   | {
@@ -77,7 +77,7 @@ export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
   if (code === 429)
     return isAboutBudgets(error)
       ? { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds }
-      : { outcome: 'throttled', retryAfterSeconds };
+      : { outcome: 'throttled', message, retryAfterSeconds };
   if (code === 500 && message.includes('more than one PodDisruptionBudget')) return { outcome: 'severalBudgets', message };
   if (code === 403) {
     if (isAboutBudgets(error)) return { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds };

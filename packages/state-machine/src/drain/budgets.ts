@@ -12,6 +12,15 @@ export interface DrainBlocker {
   readonly help: string;
 }
 
+/** All that drains know about operators by name. */
+export const operators = {
+  /** Rook replaces this budget after the first eviction by ones that let the rest of the node go (rook, ceph-managed-disruptionbudgets.md). */
+  isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean => metadata?.name === 'rook-ceph-osd',
+  /** The budget of a CloudNativePG primary never opens, however recently it closed. It follows the primary. */
+  isAlwaysOverridden: ({ metadata }: Pod): boolean =>
+    metadata?.ownerReferences?.some(({ apiVersion }) => String(apiVersion).startsWith('postgresql.cnpg.io/')) === true,
+};
+
 export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string => `pod ${pod}: ${detail} (${budgets.join(', ')})`;
 
 /**
@@ -69,7 +78,10 @@ export function lastingRefusal(budget: PodDisruptionBudget): { readonly why: str
     };
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
   if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) return undefined;
-  return { why: 'even with all pods healthy', help: 'lower minAvailable, raise maxUnavailable or add replicas' };
+  return {
+    why: 'even with all pods healthy',
+    help: 'an operator that manages the budget may open it during the drain; otherwise add replicas',
+  };
 }
 
 /** kube-apiserver evicts pending, finished and terminating pods without checking their budgets (`canIgnorePDB`, eviction.go). */

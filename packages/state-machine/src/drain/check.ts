@@ -1,10 +1,13 @@
 import { type Input, type Node, type Pod, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
+import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { indexBudgets, isServing } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
 import { indexEvictions } from './evictions.js';
+import { longestGrace } from './force.js';
 import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
+import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
 
@@ -12,8 +15,10 @@ import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
 export interface DrainCheckOptions {
   /** The nodes to check. Each is checked as if it were the only one being drained. */
   readonly nodeNames: readonly string[];
-  /** Time after which the drain deletes the remaining pods, in milliseconds. Default: unknown. */
+  /** Time after which the drain deletes the remaining pods, in milliseconds. Default: as the `policy` says, or unknown. */
   readonly drainTimeoutMilliseconds?: number | undefined;
+  /** The pool's policy, for its timeout and its `drainPodSelector`. Of pods that stay, only jobs are reported. Default: unknown. */
+  readonly policy?: PoolPolicy | undefined;
   /** The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running, and no job counts as young. */
   readonly now?: string | Date | undefined;
   /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
@@ -39,7 +44,9 @@ export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptio
   const facts = drainFacts(cluster, options);
   const podsByNode = groupBy(cluster.pods, nodeOf);
   const names = new Set(options.nodeNames);
-  const ofPods = [...names].flatMap((name) => risksOf(podsToDrain(podsByNode.get(name) ?? []), facts));
+  const ofPods = [...names].flatMap((name) =>
+    risksOf(podsToDrain(selectedPods(podsByNode.get(name) ?? [], options.policy?.drainPodSelector)), facts),
+  );
   return [...ofPods, ...jobRisks(cluster.pods, names, facts.now)];
 }
 
@@ -54,16 +61,23 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
 
 export function drainFacts(
   { nodes, pods, budgets, volumes: given = [] }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
-  { drainTimeoutMilliseconds, now, requiredFeatures = () => [], persistentVolumes }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+  { drainTimeoutMilliseconds, now, requiredFeatures = () => [], persistentVolumes, policy }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
   const volumes = persistentVolumes === undefined ? given : readVolumes(persistentVolumes);
   const podsByNode = groupBy(pods, nodeOf);
-  const evictions = indexEvictions({ nodes, podsOn: (name) => podsByNode.get(name) ?? [], budgets, volumes });
+  const evictions = indexEvictions({
+    nodes,
+    otherNodes: () => [],
+    podSelector: policy?.drainPodSelector,
+    podsOn: (name) => podsByNode.get(name) ?? [],
+    budgets,
+    volumes,
+  });
   return {
-    drainTimeoutMilliseconds,
+    drainTimeoutMilliseconds: drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
-    deadlockOf: (pod) => (volumes.length === 0 ? undefined : evictions.on(nodeOf(pod)).find((each) => each.pod === pod)?.deadlock),
+    deadlockOf: (pod) => evictions.on(nodeOf(pod)).find((each) => each.pod === pod)?.deadlock,
     replicasOf: indexReplicas(pods),
     localClaims: indexLocalClaims(volumes, nodes),
     missingFeatures: indexFeatures(nodes, requiredFeatures),

@@ -1,17 +1,9 @@
 import type { Pod } from '@gardener-inplace/api';
-import { groupBy, lazy, podName } from '../objects/helpers.js';
+import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
-import { allowedBy, budgetName, type DrainBlocker, exhaustedSince } from './budgets.js';
+import { allowedBy, budgetName, type DrainBlocker } from './budgets.js';
 import { type Eviction, type EvictionFacts, type Evictions, indexEvictions, Reservations } from './evictions.js';
 import { type Override, standingBlocker } from './override.js';
-
-/** A pod that the API server does not evict now. */
-export interface BlockedPod {
-  readonly pod: Pod;
-  readonly blocker: DrainBlocker;
-  /** Since when its budget has allowed nothing, if that is known. */
-  readonly since: string | undefined;
-}
 
 export interface DisruptionFacts extends EvictionFacts {
   /** The nodes that are being drained or are about to be, in any pool. */
@@ -23,8 +15,7 @@ export interface DisruptionFacts extends EvictionFacts {
 
 /** What disruption budgets say about the drains of a pool. Each node is looked at once for a plan. */
 export interface Disruptions extends Evictions {
-  readonly isAnyDraining: boolean;
-  readonly blockedOn: (node: string) => readonly BlockedPod[];
+  readonly facts: DisruptionFacts;
   /** Why waiting will not let a pod leave, unless the policy overrides that. */
   readonly standing: (eviction: Eviction) => DrainBlocker | undefined;
   /** A pod of the node whose budget has no room beside what the running drains need. */
@@ -41,19 +32,15 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
   const reserved = lazy(reservations);
   return {
     ...evictions,
-    isAnyDraining: draining.length > 0,
+    facts,
     reservations,
     standing: (eviction) => standingBlocker(eviction, override),
-    blockedOn: (node) => evictions.on(node).flatMap((eviction) => blockedPodOf(eviction) ?? []),
     short(node) {
       const usedUp = evictions.on(node).find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');
       return usedUp === undefined ? reserved().shortage(node) : { pod: podName(usedUp.pod), budget: budgetName(usedUp.budgets[0]!) };
     },
   };
 }
-
-export const blockedPodOf = ({ pod, budgets, blocker }: Eviction): BlockedPod | undefined =>
-  blocker && { pod, blocker, since: budgets.length === 1 ? exhaustedSince(budgets[0]!) : undefined };
 
 /** Room does not help a pod with several budgets, with one that never allows anything, or with one that has not been computed. */
 const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
@@ -62,6 +49,5 @@ const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
 /** The pods of each node, by namespace and name, so that the order of a list changes no plan. */
 export function indexPods(pods: readonly Pod[]): (node: string) => readonly Pod[] {
   const byNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
-  const sorted = new Map<string, readonly Pod[]>();
-  return (node) => sorted.get(node) ?? sorted.set(node, inOrder(byNode().get(node) ?? [])).get(node)!;
+  return memoized((node) => inOrder(byNode().get(node) ?? []));
 }

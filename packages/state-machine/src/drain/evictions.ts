@@ -1,8 +1,20 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { podName } from '../objects/helpers.js';
-import { allowedBy, asksBudgets, budgetName, type DrainBlocker, evictionBlocker, indexBudgets, passesUnready } from './budgets.js';
+import { drainNoteOf } from '../node/drain-note.js';
+import { controllerOf, countOf, isTerminating, memoized, nameOf, podName } from '../objects/helpers.js';
+import {
+  allowedBy,
+  asksBudgets,
+  budgetName,
+  type DrainBlocker,
+  evictionBlocker,
+  indexBudgets,
+  operators,
+  passesUnready,
+} from './budgets.js';
 import { indexTiedClaims, type PersistentVolume } from './local-volumes.js';
-import { staysBecause } from './pods.js';
+import { indexHosts } from './placement.js';
+import { selectedPods } from '../policy/pod-selector.js';
+import { staysBecause, toleratesCordon } from './pods.js';
 import { claimsOf } from './volumes.js';
 
 /** A pod that a drain evicts and that a disruption budget protects. */
@@ -11,116 +23,124 @@ export interface Eviction {
   readonly budgets: readonly PodDisruptionBudget[];
   /** Why the API server refuses it now. */
   readonly blocker: DrainBlocker | undefined;
-  /** Set if more pods are tied to the node than the budget ever allows to be away, so that the drain can only end by force. */
+  /** Set if the budget needs replacements that no other node could take, so that the drain can only end by force. */
   readonly deadlock: DrainBlocker | undefined;
-  /** How many evictions the budget must allow at once. Pods that are tied to the node do not come back during its drain. */
-  readonly room: number;
+  /** How many evictions the budget must allow at once while these nodes are away too. A pod without a host does not come back. */
+  readonly room: (away: ReadonlySet<string>) => number;
 }
 
 export interface EvictionFacts {
   readonly nodes: readonly Node[];
+  /** The rest of the cluster, which is read only if none of `nodes` could take a pod. Undefined if the caller has not said. */
+  readonly otherNodes?: (() => readonly Node[]) | undefined;
   readonly podsOn: (node: string) => readonly Pod[];
+  readonly podSelector?: string | undefined;
   readonly budgets: readonly PodDisruptionBudget[];
   readonly volumes?: readonly PersistentVolume[] | undefined;
   /** The start of the node's drain, if it has begun. */
-  readonly drainSince?: (node: string) => string | undefined;
+  readonly drainSince?: ((node: string) => string | undefined) | undefined;
+  /** Whether a stated limit ends the node's drain. Only volumes then count against it. */
+  readonly hasLimit?: (node: string) => boolean;
 }
 
 /** The evictions that each node's drain needs from disruption budgets. */
 export interface Evictions {
   readonly on: (node: string) => readonly Eviction[];
-  /** Whether a budget covers more pods of the node, ready or not, than it allows to leave now. */
-  readonly exceedsBudget: (node: string) => boolean;
+  /** The pods that have yet to be evicted from the node, ready or not, by their budgets. */
+  readonly coveredOn: (node: string) => ReadonlyMap<PodDisruptionBudget, readonly Pod[]>;
 }
 
 /** Computes a node's evictions on first use, and caches them. */
-export function indexEvictions({ nodes, podsOn, budgets, volumes = [], drainSince }: EvictionFacts): Evictions {
-  if (budgets.length === 0) return { on: () => [], exceedsBudget: () => false };
-  const budgetsOf = indexBudgets(budgets);
-  const tiedClaims = indexTiedClaims(volumes);
-  const byName = new Map(volumes.length === 0 ? [] : nodes.map((node) => [node.metadata?.name, node]));
-  const leaving = (name: string): readonly Pod[] =>
-    podsOn(name).filter((pod) => pod.metadata?.deletionTimestamp === undefined && staysBecause(pod, drainSince?.(name)) === undefined);
+export function indexEvictions(facts: EvictionFacts): Evictions {
+  const { nodes, otherNodes, podsOn, podSelector, budgets, volumes = [], drainSince, hasLimit } = facts;
+  if (budgets.length === 0) return { on: () => [], coveredOn: () => new Map() };
+  const [budgetsOf, tiedClaims] = [indexBudgets(budgets), memoized(indexTiedClaims(volumes))];
+  const byName = new Map(nodes.map((node) => [nameOf(node), node]));
+  const searches = [indexHosts(() => nodes), indexHosts(otherNodes ?? (() => []))];
+  const leaving = memoized((name: string) =>
+    selectedPods(podsOn(name), podSelector)
+      .filter((pod) => !isTerminating(pod) && staysBecause(pod, drainSince?.(name)) === undefined)
+      .map((pod) => ({ pod, budgets: budgetsOf(pod) })),
+  );
+  const coveredOn = memoized((name: string) => {
+    const found = new Map<PodDisruptionBudget, Pod[]>();
+    for (const { pod, budgets: own } of leaving(name)) for (const budget of own) found.set(budget, [...(found.get(budget) ?? []), pod]);
+    return found;
+  });
+  /** Healthy pods that are on none of the nodes show that the caller has left nodes out. */
+  const hasUnseenHosts = memoized(
+    (budget: PodDisruptionBudget) =>
+      otherNodes === undefined &&
+      (budget.status?.currentHealthy ?? 0) > nodes.reduce((sum, node) => sum + (coveredOn(nameOf(node)).get(budget)?.length ?? 0), 0),
+  );
 
-  function evictionsOn(name: string): readonly Eviction[] {
-    const covered = leaving(name).map((pod) => ({ pod, budgets: budgetsOf(pod) }));
-    const asking = covered.filter(
-      ({ pod, budgets: own }) => asksBudgets(pod) && (own.length > 1 || own.some((one) => !passesUnready(pod, one))),
-    );
-    const claims = tiedClaims(byName.get(name) ?? {});
-    const isTied = (pod: Pod): boolean => claims.size > 0 && claimsOf(pod).some((claim) => claims.has(claim));
-    const countTied = (among: typeof covered, budget: PodDisruptionBudget): number =>
-      among.filter(({ pod, budgets: own }) => own.includes(budget) && isTied(pod)).length;
-    return asking.map(({ pod, budgets: own }) => {
-      const [budget] = own as [PodDisruptionBudget];
-      const eviction = { pod, budgets: own, blocker: evictionBlocker(pod, own), deadlock: undefined, room: 1 };
-      const most = own.length === 1 && isTied(pod) ? mostAway(budget) : undefined;
-      if (most === undefined) return eviction;
-      const left = drainSince?.(name) === undefined ? 0 : tiedPodsThatLeft(pod, budget, claims, covered);
-      const tied = countTied(covered, budget) + left;
-      return {
-        ...eviction,
-        room: Math.min(most, countTied(asking, budget)),
-        deadlock: tied > most ? deadlockOf(pod, budget, tied, most) : undefined,
-      };
+  function evictionOf(name: string, pod: Pod, own: readonly PodDisruptionBudget[]): Eviction {
+    const [budget] = own as [PodDisruptionBudget];
+    const eviction = { pod, budgets: own, blocker: evictionBlocker(pod, own), deadlock: undefined, room: () => 1 };
+    const most = own.length === 1 ? mostAway(budget) : undefined;
+    if (most === undefined) return eviction;
+    const [node, siblings] = [byName.get(name) ?? {}, coveredOn(name).get(budget)!];
+    const lacksHost = (each: Pod, away?: ReadonlySet<string>): boolean =>
+      hasLimit?.(name) !== true &&
+      !toleratesCordon(each) &&
+      !searches.some((hostsOf) => hostsOf(each).some((host) => host !== name && !away?.has(host))) &&
+      !hasUnseenHosts(budget);
+    const isStranded = (each: Pod, away?: ReadonlySet<string>): boolean =>
+      isReplaced(each) && (claimsOf(each).some((claim) => tiedClaims(node).has(claim)) || lacksHost(each, away));
+    const deadlock = (detail: string): DrainBlocker => ({
+      code: 'IMPOSSIBLE_BUDGET',
+      pod: podName(pod),
+      budgets: [budgetName(budget)],
+      detail,
+      help: addHost,
     });
+    if (most === 0) {
+      // An operator may open the budget of a pod that cannot move, but not without another node to take over.
+      const isKnown = otherNodes !== undefined || controllerOf(pod)?.kind === 'ReplicaSet';
+      const isAlone = isKnown && isReplaced(pod) && lacksHost({ spec: { tolerations: pod.spec?.tolerations ?? [] } });
+      return isAlone
+        ? { ...eviction, deadlock: deadlock('its disruption budget allows no eviction, and no other node could take over') }
+        : eviction;
+    }
+    const wasDeadlocked = drainNoteOf(node, drainSince?.(name) ?? '').deadlocks?.includes(budgetName(budget)) === true;
+    if (siblings.length === 1 && !wasDeadlocked) return eviction;
+    const isDeadlocked = isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
+    const needed = (away: ReadonlySet<string>): number =>
+      isStranded(pod, away) ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away)) : 1;
+    return {
+      ...eviction,
+      room: (away) => Math.min(isDeadlocked ? most : Infinity, needed(away)),
+      deadlock: isDeadlocked
+        ? deadlock(`its disruption budget lets ${most} of its pods be away, but more can run on no other node`)
+        : undefined,
+    };
   }
 
-  const found = new Map<string, readonly Eviction[]>();
   return {
-    on: (name) => found.get(name) ?? found.set(name, evictionsOn(name)).get(name)!,
-    exceedsBudget(name) {
-      const uses = leaving(name).flatMap(budgetsOf);
-      return [...new Set(uses)].some((budget) => uses.filter((each) => each === budget).length > (allowedBy(budget) ?? Infinity));
-    },
+    coveredOn,
+    on: memoized((name: string) => leaving(name).flatMap(({ pod, budgets: own }) => (asks(pod, own) ? evictionOf(name, pod, own) : []))),
   };
 }
 
-/** Rook replaces this budget after the first eviction by ones that let the rest of the node go (rook, ceph-managed-disruptionbudgets.md). */
-const liftedAfterFirstEviction = 'rook-ceph-osd';
+const addHost = "add or uncordon a node that fits the pod's selectors, tolerations and volumes";
 
-/**
- * The evictions that a budget allows when all its pods are healthy. Undefined if it allows none, has no current status, or is about to be
- * replaced.
- */
+const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
+  asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));
+
+/** Any other pod may end by itself, and then needs no replacement. */
+const isReplaced = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') === 'Always';
+
+/** The evictions that a budget allows when all its pods are healthy. Undefined if it has no current status, or is about to be replaced. */
 function mostAway(budget: PodDisruptionBudget): number | undefined {
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
-  if (desiredHealthy === undefined || allowedBy(budget) === undefined || budget.metadata?.name === liftedAfterFirstEviction)
-    return undefined;
-  return expectedPods > desiredHealthy ? expectedPods - desiredHealthy : undefined;
+  const isKnown = expectedPods > 0 && desiredHealthy !== undefined && allowedBy(budget) !== undefined;
+  return isKnown && !operators.isLiftedByEviction(budget) ? Math.max(0, expectedPods - desiredHealthy) : undefined;
 }
-
-/**
- * Estimates how many tied pods this drain has already evicted. Each leaves two traces: its budget lacks a healthy pod, and the node has an
- * unused claim whose name differs from the remaining pod's only in its digits.
- */
-function tiedPodsThatLeft(
-  pod: Pod,
-  { status }: PodDisruptionBudget,
-  claims: ReadonlySet<string>,
-  onNode: readonly { readonly pod: Pod }[],
-): number {
-  const stemOf = (claim = ''): string => claim.replace(/\d+(?!.*\/)/g, '');
-  const stem = stemOf(claimsOf(pod).find((claim) => claims.has(claim)));
-  const used = new Set(onNode.flatMap((each) => claimsOf(each.pod)));
-  const unused = [...claims].filter((claim) => stemOf(claim) === stem && !used.has(claim));
-  return Math.max(0, Math.min(unused.length, (status?.expectedPods ?? 0) - (status?.currentHealthy ?? 0)));
-}
-
-const deadlockOf = (pod: Pod, budget: PodDisruptionBudget, tied: number, most: number): DrainBlocker => ({
-  code: 'IMPOSSIBLE_BUDGET',
-  pod: podName(pod),
-  budgets: [budgetName(budget)],
-  detail: `its disruption budget lets ${most} of its pods be away, but ${tied} are tied to the node by their volumes`,
-  help: 'allow that many disruptions, or move some of these pods and their data to other nodes',
-});
-
-/** Why a node must wait although no other is being drained. In a message it follows the budget's name. */
-export const tooLittleRoom = 'does not allow all the pods that are tied to the node to leave now';
 
 /** The evictions that nodes which are being drained, or are about to be, still need from their budgets. */
 export class Reservations {
   private readonly reserved = new Map<PodDisruptionBudget, number>();
+  private readonly away = new Set<string>();
 
   constructor(
     private readonly evictionsOn: Evictions['on'],
@@ -130,6 +150,7 @@ export class Reservations {
   }
 
   reserve(node: string): void {
+    this.away.add(node);
     for (const { budgets } of this.evictionsOn(node))
       for (const budget of budgets) this.reserved.set(budget, (this.reserved.get(budget) ?? 0) + 1);
   }
@@ -140,7 +161,7 @@ export class Reservations {
    */
   shortage(node: string): { readonly pod: string; readonly budget: string } | undefined {
     for (const { pod, budgets, room } of this.evictionsOn(node)) {
-      const short = budgets.find((budget) => (this.reserved.get(budget) ?? 0) + room > Math.max(1, allowedBy(budget) ?? 1));
+      const short = budgets.find((budget) => (this.reserved.get(budget) ?? 0) + room(this.away) > Math.max(1, allowedBy(budget) ?? 1));
       if (short !== undefined) return { pod: podName(pod), budget: budgetName(short) };
     }
     return undefined;

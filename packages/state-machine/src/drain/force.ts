@@ -1,4 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
+import { isTimeoutStated, timeoutOf } from '../objects/time.js';
+import type { ResolvedPolicy } from '../policy/policy.js';
 
 /** Why pods are deleted instead of evicted. */
 export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
@@ -77,3 +79,20 @@ export const drainLimits = (reason: ForceReason | undefined, timeoutMilliseconds
         attemptMilliseconds: timeoutMilliseconds,
         evictions: Math.min(maxEvictRetries, Math.max(1, Math.trunc(timeoutMilliseconds / evictionIntervalMilliseconds))),
       };
+
+/** What a machine states about its drain. */
+interface Stated {
+  readonly drainTimeout?: string | undefined;
+  readonly maxEvictRetries?: number | undefined;
+}
+
+/** Without `onDrainTimeout`, a stated timeout or number of evictions means that pods are deleted after it. */
+export const hasDrainLimit = (policy: ResolvedPolicy, { drainTimeout, maxEvictRetries }: Stated): boolean =>
+  policy.onDrainTimeout === undefined &&
+  (policy.isDrainTimeoutStated === true || isTimeoutStated(drainTimeout) || maxEvictRetries !== undefined);
+
+/** The longest grace period that a drain respects, in milliseconds. */
+export const longestGrace = (policy: ResolvedPolicy, stated: Stated = {}): number =>
+  policy.onDrainTimeout === 'force' || hasDrainLimit(policy, stated)
+    ? timeoutOf(stated.drainTimeout, policy.drainTimeoutMilliseconds)
+    : Infinity;

@@ -22,6 +22,9 @@ const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
 /** Volcano's form. It also gives each ordinary workload a group, named `podgroup-UID`. */
 export const groupAnnotation = 'scheduling.k8s.io/group-name';
 
+/** The pods of virtual machines and of some storage systems are never restarted either, but they do not finish. */
+const finiteKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/;
+
 /** The job that a pod belongs to. */
 export interface JobOfPod {
   readonly kind: string;
@@ -42,7 +45,7 @@ export function jobOf(pod: Pod): JobOfPod | undefined {
   const annotated = annotations[groupAnnotation];
   if (annotated && !annotated.startsWith('podgroup-')) return { kind: 'pod group', name: annotated, labels: {} };
   const owner = controllerOf(pod);
-  if (owner === undefined || !(runsToCompletion(pod) || owner.kind === 'RayCluster')) return undefined;
+  if (owner === undefined || !((runsToCompletion(pod) && finiteKinds.test(owner.kind)) || owner.kind === 'RayCluster')) return undefined;
   return { kind: owner.kind, name: owner.name, labels: only(['batch.kubernetes.io/job-name']) };
 }
 

@@ -1,32 +1,23 @@
-import type { LabelSelector, Node, Pod } from '@gardener-inplace/api';
+import type { Node, Pod } from '@gardener-inplace/api';
 import { list, object, readAs, text } from '../objects/shape.js';
-import { matches } from '@gardener-inplace/api/helpers';
-
-type Requirements = NonNullable<LabelSelector['matchExpressions']>;
-
-interface NodeSelectorTerm {
-  readonly matchExpressions?: Requirements;
-  readonly matchFields?: Requirements;
-}
+import { nodeSelector } from '../objects/shapes.js';
+import { type NodeSelector, type NodeSelectorTerm, selects } from './placement.js';
 
 /** The fields of a PersistentVolume that give its claim and the nodes that can mount it. */
 export interface PersistentVolume {
   readonly spec?: {
     readonly claimRef?: { readonly namespace?: string; readonly name?: string };
     readonly hostPath?: object;
-    readonly nodeAffinity?: { readonly required?: { readonly nodeSelectorTerms?: readonly NodeSelectorTerm[] } };
+    readonly nodeAffinity?: { readonly required?: NodeSelector };
   };
 }
-
-const requirements = list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator']));
-const terms = list(object({ matchExpressions: requirements, matchFields: requirements }));
 
 export const volumeList = list(
   object({
     spec: object({
       claimRef: object({ namespace: text, name: text }),
       hostPath: object({}),
-      nodeAffinity: object({ required: object({ nodeSelectorTerms: terms }) }),
+      nodeAffinity: object({ required: nodeSelector }),
     }),
   }),
 );
@@ -50,11 +41,6 @@ export function indexLocalClaims(volumes: readonly PersistentVolume[], nodes: re
   return (pod) =>
     (pod.spec?.volumes ?? []).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []).filter((claim) => isLocal(claim, pod));
 }
-
-const selects = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, { metadata }: Node): boolean =>
-  matchExpressions.length + matchFields.length > 0 &&
-  matches({ matchExpressions }, metadata?.labels ?? {}) &&
-  matches({ matchExpressions: matchFields }, { 'metadata.name': metadata?.name ?? '' });
 
 /**
  * The claims, as `namespace/name`, whose volumes name this node and no other. Their pods cannot run until the node is back. A zonal disk

@@ -1,5 +1,5 @@
-import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { budgetName, type DrainBlocker, exhaustedSince } from './budgets.js';
+import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import { budgetName, type DrainBlocker, exhaustedSince, operators } from './budgets.js';
 import type { Eviction } from './evictions.js';
 
 /** The disruption budgets that the user chose to override because they never allow a drain. */
@@ -12,7 +12,7 @@ export interface Override {
 
 /** Why waiting will not let the pod leave, whatever the policy says. */
 export const lastingBlocker = ({ blocker, deadlock }: Eviction): DrainBlocker | undefined =>
-  blocker === undefined || blocker.code === 'BUDGET_USED_UP' ? deadlock : blocker;
+  deadlock ?? (blocker?.code === 'BUDGET_USED_UP' ? undefined : blocker);
 
 /** The same, unless the policy overrides it. */
 export function standingBlocker(eviction: Eviction, { budgets: chosen, rolloutStart = Infinity }: Override): DrainBlocker | undefined {
@@ -20,7 +20,7 @@ export function standingBlocker(eviction: Eviction, { budgets: chosen, rolloutSt
   if (blocker === undefined || !chosen) return blocker;
   if (chosen !== true) return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
   // A budget that is too small for the pods of one node is not closed: it allows evictions until that node's drain uses it up.
-  if (blocker === eviction.deadlock || isDatabasePrimary(eviction.pod)) return undefined;
+  if ((eviction.blocker?.code ?? 'BUDGET_USED_UP') === 'BUDGET_USED_UP' || operators.isAlwaysOverridden(eviction.pod)) return undefined;
   const closed = eviction.budgets.find((budget) => closedAt(budget) > rolloutStart);
   if (closed === undefined) return undefined;
   return {
@@ -32,7 +32,3 @@ export function standingBlocker(eviction: Eviction, { budgets: chosen, rolloutSt
 /** Rook creates budgets that allow nothing while Ceph recovers from the last drain (rook/rook#16506). */
 const closedAt = (budget: PodDisruptionBudget): number =>
   Math.max(...[budget.metadata?.creationTimestamp, exhaustedSince(budget)].map((time) => Date.parse(time ?? '') || 0));
-
-/** The budget of a CloudNativePG primary never opens. It follows the primary, which moves only when its node is cordoned. */
-const isDatabasePrimary = ({ metadata }: Pod): boolean =>
-  metadata?.ownerReferences?.some(({ apiVersion }) => String(apiVersion).startsWith('postgresql.cnpg.io/')) === true;

@@ -24,15 +24,15 @@ export interface DrainInput {
   readonly time?: DrainTime;
   /** Set this if the caller does not keep eviction responses. Default: false. */
   readonly isForgetful?: boolean;
-  /** Pods that a disruption budget covers, by `namespace/name`. */
+  /** Pods that a disruption budget covers or that must not be deleted, by `namespace/name`. */
   readonly held?: ReadonlyMap<string, Hold>;
 }
 
-/** How the drain treats a pod that a disruption budget covers. */
+/** How the drain treats such a pod. */
 export interface Hold {
-  /** The deadline of the drain does not override the budget. */
+  /** The deadline of the drain does not delete it. */
   readonly isGuarded: boolean;
-  /** The budget allowed no eviction even before the drain. Other pods stay until this one can leave, since the drain may be abandoned. */
+  /** @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may be waiting for them. */
   readonly isAskedFirst: boolean;
 }
 
@@ -55,7 +55,7 @@ export interface DrainPlan {
   readonly volumes: readonly string[];
   /** If the drain is abandoned: why the pods cannot leave. */
   readonly givenUp?: string;
-  /** Until when evictions are retried against a disruption budget that allows none, RFC 3339. The node then returns to service. */
+  /** When the node returns to service unless its drain makes progress, RFC 3339. Absent while no pod is stuck. */
   readonly asksUntil?: string;
   /** The node is unreachable. Its pods are left alone, because they may still be running. */
   readonly isUnreachable?: boolean;
@@ -76,6 +76,14 @@ const leftForLast = 'is critical, so it stays until the other pods and their vol
 export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
   waiting.some((each) => each.why === leftForLast && each.pod === podName(pod));
 
+/** How a drain that stands still gives up its order. */
+interface Standstill {
+  /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
+  readonly passed: readonly Pod[];
+  /** Pods that are said to be moving are asked too, and nothing limits the evictions. */
+  readonly asksAll: boolean;
+}
+
 type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
 
 /**
@@ -84,24 +92,27 @@ type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
  *
  * @source machine-controller-manager, drain.go
  */
-export function planDrain(input: DrainInput): DrainPlan {
+export function planDrain(input: DrainInput, { passed, asksAll }: Standstill = { passed: [], asksAll: false }): DrainPlan {
   const { pods, force, limits, now, maximumParallel, volumes = [], time } = input;
   const remaining = podsToDrain(pods, time?.since);
   const nothing = { isDrained: false, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };
   if (remaining.length === 0) return { ...nothing, isDrained: volumes.length === 0 };
 
   const first = remaining.filter((pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))));
-  const areOthersLeft = volumes.length > 0 || pods.some((pod) => goesBeforeCritical(pod, now, time?.since));
+  const areOthersLeft = volumes.length > 0 || pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
   const steps = [...remaining.filter((pod) => !isCritical(pod)), ...remaining.filter(isCritical)].map(
-    (pod) => [pod, stepFor(pod, input, first, areOthersLeft)] as const,
+    (pod) => [pod, stepFor(pod, input, first, areOthersLeft, asksAll)] as const,
   );
   const podsFor = (step: Step): readonly Pod[] => steps.filter(([, each]) => each === step).map(([pod]) => pod);
   const waiting = steps.flatMap(([pod, step]) => (typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }]));
   // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A terminating one does not.
   const free = Math.max(0, maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length);
+  // The longest wait goes first, or ten pods that are always refused could keep the others from being asked.
+  const dueAt = ({ metadata }: Pod): number => Date.parse(own(input.evictions, metadata?.uid ?? '')?.retryAt ?? '') || 0;
+  const due = podsFor('evict').toSorted((a, b) => dueAt(a) - dueAt(b));
   return {
     ...nothing,
-    evict: podsFor('evict').slice(0, free),
+    evict: asksAll ? due : due.slice(0, free),
     end: podsFor('end'),
     remove: podsFor('remove'),
     waiting: [...waiting.filter(({ answer }) => answer !== undefined), ...waiting.filter(({ answer }) => answer === undefined)],
@@ -111,16 +122,15 @@ export function planDrain(input: DrainInput): DrainPlan {
 /** A critical pod is asked out of turn only if its refusal can end the drain. Its budget is closed, so it stays all the same. */
 const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean => hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
 
-function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[], areOthersLeft: boolean): Step {
+function stepFor(pod: Pod, input: DrainInput, first: readonly Pod[], areOthersLeft: boolean, asksAll: boolean): Step {
   const { evictions, force, limits, now, time, held } = input;
   const answer = own(evictions, pod.metadata?.uid ?? '');
   if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };
   if (force !== undefined && (force !== 'deadline' || time === undefined)) return 'remove';
   const isOver = force !== undefined;
   const isGuarded = held?.get(podName(pod))?.isGuarded === true || first.some((each) => held?.get(podName(each))?.isGuarded === true);
-  if (isTerminating(pod) ? !(isOver && hasHadItsTime(pod, now, time)) : isMoving(pod) && (!isOver || isGuarded))
-    return { why: whyLeaving(pod)!, answer: undefined };
-  if (isTerminating(pod) || isMoving(pod)) return 'remove';
+  if (isOver && !isGuarded && (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod))) return 'remove';
+  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isGuarded))) return { why: whyLeaving(pod)!, answer: undefined };
   if (areOthersLeft && isCritical(pod) && !first.includes(pod)) return { why: leftForLast, answer: undefined };
 
   if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
@@ -154,7 +164,7 @@ function isOwedEviction(pod: Pod, input: DrainInput): boolean {
   return intervalsPassed(input) < 1 || (isForgetful !== true && (held?.has(podName(pod)) === true || isEndOverdue(pod, now, time)));
 }
 
-function whyLeaving(pod: Pod): string | undefined {
+export function whyLeaving(pod: Pod): string | undefined {
   if (!isTerminating(pod)) return isMoving(pod) ? 'its own controller is moving it' : undefined;
   const { finalizers = [] } = pod.metadata ?? {};
   if (finalizers.length === 0) return 'terminating';

@@ -92,6 +92,8 @@ export function createPodReader({ keepsLocalVolumes, needsFeatures }: PodReaderO
             ...spec,
             nodeName: sharedNodeName(spec.nodeName),
             tolerations: shared(spec.tolerations),
+            nodeSelector: shared(spec.nodeSelector),
+            affinity: shared(Reflect.get(spec, 'affinity') as unknown),
             volumes: withLocalVolumes(spec.volumes, checked.value),
             ...(job && shared(deviceFields(job))),
           },

@@ -1,10 +1,10 @@
-import { durationMilliseconds, type Pod, type Toleration } from '@gardener-inplace/api';
+import { durationMilliseconds, type Pod, type Taint, type Toleration } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
 /** The descheduler's annotation for a pod whose own controller is moving it, as KubeVirt does when it migrates a virtual machine. */
 export const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
-const cordonTaint = 'node.kubernetes.io/unschedulable';
+export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /** Why a pod may stay on its node during the update. `returned`: it tolerates the cordon and was created after it. */
 export type StayReason = 'mirror' | 'daemon-set' | 'finished' | 'returned';
@@ -25,13 +25,14 @@ export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | und
 export const clocksDifferByMilliseconds = 5000;
 
 /** Such a pod would come back after every eviction. */
-const hasReturned = ({ metadata, spec }: Pod, cordonedSince: string): boolean =>
-  Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(cordonedSince) - clocksDifferByMilliseconds &&
-  spec?.tolerations?.some(toleratesCordon) === true;
+const hasReturned = (pod: Pod, cordonedSince: string): boolean =>
+  Date.parse(pod.metadata?.creationTimestamp ?? '') > Date.parse(cordonedSince) - clocksDifferByMilliseconds && toleratesCordon(pod);
 
-export const toleratesCordon = ({ key = '', operator = 'Equal', value = '', effect = '' }: Toleration): boolean =>
-  (effect === '' || effect === 'NoSchedule') &&
-  (operator === 'Exists' ? key === '' || key === cordonTaint : key === cordonTaint && value === '');
+export const toleratesCordon = ({ spec }: Pod): boolean => spec?.tolerations?.some((each) => tolerates(each, cordonTaint)) === true;
+
+export const tolerates = ({ key = '', operator, value = '', effect = '' }: Toleration, taint: Taint): boolean =>
+  (effect === '' || effect === taint.effect) &&
+  (operator === 'Exists' ? key === '' || key === taint.key : key === taint.key && value === (taint.value ?? ''));
 
 /**
  * The pods that must leave a node before its update, highest priority first, then by namespace and name. Includes terminating pods: the

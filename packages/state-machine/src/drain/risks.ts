@@ -39,7 +39,7 @@ export interface DrainFacts {
   readonly drainTimeoutMilliseconds: number | undefined;
   readonly now: string | undefined;
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
-  /** Set if more pods are tied to the pod's node than its budget ever allows to be away. */
+  /** Set if the pod's budget needs replacements that no other node could take. */
   readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
   /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
   readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
@@ -54,7 +54,7 @@ type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | 
 const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
   const deadlock = deadlockOf(pod);
   if (deadlock !== undefined) {
-    const detail = `can only leave by force: ${deadlock.detail} (${deadlock.budgets.join(', ')})`;
+    const detail = `cannot leave: ${deadlock.detail} (${deadlock.budgets.join(', ')})`;
     return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail, help: deadlock.help };
   }
   const budgets = budgetsOf(pod);

@@ -2,7 +2,8 @@ import type { Condition, Pod } from '@gardener-inplace/api';
 import { type ContainerStatus, isDown, isRejected, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
 import { type ObjectInput, readablePod } from '../objects/read.js';
 import { priorityOf } from './critical-pods.js';
-import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, toleratesCordon } from './pods.js';
+import { requiredAffinity } from './placement.js';
+import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, staysBecause } from './pods.js';
 import { isAttachable } from './volumes.js';
 
 /**
@@ -14,6 +15,9 @@ import { isAttachable } from './volumes.js';
 export function trimPod(pod: ObjectInput<Pod>): Pod {
   const { metadata = {}, spec, status } = readablePod(pod);
   const mark = doNotDisturbMark({ metadata, ...(status && { status }) });
+  // Each pod of a DaemonSet has an affinity of its own, and never needs another node.
+  const moves = staysBecause({ metadata }) === undefined ? spec : undefined;
+  const required = moves && requiredAffinity({ spec: moves });
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
   return {
     metadata: {
@@ -34,7 +38,9 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       priority: spec && priorityOf({ spec }),
       restartPolicy: spec?.restartPolicy === 'Always' ? undefined : spec?.restartPolicy,
       terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
-      tolerations: only(spec?.tolerations, toleratesCordon),
+      tolerations: moves?.tolerations,
+      nodeSelector: moves?.nodeSelector,
+      affinity: required && { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
       volumes: only(spec?.volumes, isAttachable),
     },
     status: {

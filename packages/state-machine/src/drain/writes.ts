@@ -40,13 +40,10 @@ export function drainWrites(
 }
 
 /** Continues only if the node is still empty. The cached pods may predate the cordon. */
-export const checkDrained = (node: string, cordonedSince: string): Write => ({
-  store: 'target',
-  resource: resources.nodes,
-  object: { name: node },
-  verb: 'check-drained',
-  cordonedSince,
-});
+export function checkDrained(name: string, cordonedSince: string, podSelector: string | undefined): readonly Write[] {
+  const check = { store: 'target', resource: resources.nodes, object: { name }, verb: 'check-drained', cordonedSince } as const;
+  return podSelector === 'none' ? [] : [podSelector === undefined ? check : { ...check, podSelector }];
+}
 
 const about = (pod: Pod) => ({
   store: 'target' as const,

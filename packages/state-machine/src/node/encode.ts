@@ -1,6 +1,7 @@
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './decode.js';
+import { conductorPrefix, type Obstacle } from './drain-note.js';
 import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
 import {
@@ -39,6 +40,7 @@ export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft
 interface Context extends EncodeContext {
   /** Names the pool on its candidates. */
   readonly pool?: string | undefined;
+  readonly obstacle?: Obstacle | undefined;
 }
 
 /**
@@ -102,13 +104,14 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.annotations[marks.readySince] = null;
     draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.taintsBefore] = null;
+    draft.annotations[marks.drain] = null;
   },
   'count rejection': (draft, found) => {
     draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);
   },
   cordon: (draft, found, { owner }) => {
-    // An existing cordon belongs to someone else, and stays after the update.
-    if (found.cordoned && !isCordonOfMachineController(found)) return;
+    // An existing cordon belongs to someone else, and stays after the update. A conductor hands its own over with the node.
+    if (found.cordoned && !isCordonOfMachineController(found) && !found.cordonOwner?.startsWith(conductorPrefix)) return;
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
   },
@@ -192,8 +195,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'remember update': (draft, found) => {
     if (found.claim !== undefined) draft.annotations[marks.lastUpdate] = claimId(found.claim);
   },
-  'remember refusal': (draft, _, { now, message = 'its pods could not leave in time' }) => {
+  'remember refusal': (draft, _, { now, obstacle, message = 'its pods could not leave in time' }) => {
     draft.annotations[marks.drainRefused] = `${now} ${message}`;
+    draft.annotations[marks.drain] = obstacle === undefined ? null : JSON.stringify({ obstacle });
   },
   'written by its actor': () => undefined,
 };

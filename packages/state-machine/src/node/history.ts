@@ -66,11 +66,8 @@ export function refusalOf(node: Node | undefined): Refusal | undefined {
   return { at, count: Number(count), reason: text.slice(head.length) };
 }
 
-/** The text for the annotation `drain-refused` after one more abandoned drain. */
-export function formatRefusal(former: Refusal | undefined, reason: string): string {
-  const count = (former?.count ?? 0) + 1;
-  return count === 1 ? reason : `asked ${count} times: ${reason}`;
-}
+/** The text for the annotation `drain-refused` after so many abandoned drains. */
+export const formatRefusal = (count: number, reason: string): string => (count === 1 ? reason : `asked ${count} times: ${reason}`);
 
 /** When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time, from half an hour up to eight hours. */
 export const restsUntil = ({ at, count }: Refusal): number =>

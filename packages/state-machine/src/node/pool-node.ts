@@ -1,6 +1,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
 import { decodeNode } from './decode.js';
+import { conductedSince } from './drain-note.js';
 import { lastUpdateTimes } from './history.js';
 import type { NodeMarks } from './marks.js';
 import { holdsSlot, type Phase } from './phase.js';
@@ -33,7 +34,7 @@ export interface PoolNode {
 
 export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
   const { phase: labelled, marks: found } = decodeNode(node);
-  const phase = holdsSlot(labelled) ? labelled : (phaseByCondition(found) ?? labelled);
+  const phase = holdsSlot(labelled) ? labelled : (phaseByCondition(found) ?? (conductedSince(node) === undefined ? labelled : 'Draining'));
   const away = awayReason(node, phase, found);
   const updatedAt = phase === 'Idle' ? lastSuccess(found) : undefined;
   return {

@@ -28,3 +28,9 @@ export function lazy<T>(compute: () => T): () => T {
   let result: readonly [T] | undefined;
   return () => (result ??= [compute()])[0];
 }
+
+/** Returns a function that computes its value once for each argument. */
+export function memoized<K, V>(compute: (key: K) => V): (key: K) => V {
+  const known = new Map<K, V>();
+  return (key) => (known.has(key) ? known : known.set(key, compute(key))).get(key) as V;
+}

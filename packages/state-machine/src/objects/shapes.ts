@@ -31,10 +31,9 @@ const conditions = list(
   ),
 );
 
-const selector = object({
-  matchLabels: map(text),
-  matchExpressions: list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator'])),
-});
+const requirements = list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator']));
+const selector = object({ matchLabels: map(text), matchExpressions: requirements });
+export const nodeSelector = object({ nodeSelectorTerms: list(object({ matchExpressions: requirements, matchFields: requirements })) });
 
 const containerStatuses = list(
   object({
@@ -143,6 +142,8 @@ export const shapes = {
     metadata,
     spec: object({
       nodeName: text,
+      nodeSelector: map(text),
+      affinity: object({ nodeAffinity: object({ requiredDuringSchedulingIgnoredDuringExecution: nodeSelector }) }),
       priority: integer,
       restartPolicy: text,
       terminationGracePeriodSeconds: integer,

@@ -9,7 +9,7 @@ export interface ObjectName {
 /** Which API server holds the object: machines live in the control cluster, nodes and pods in the target cluster. */
 export type Store = 'control' | 'target';
 
-interface Addressed {
+export interface Addressed {
   /** The API server to send it to: `control` has the machines, `target` the nodes and pods. */
   readonly store: Store;
   readonly resource: ResourceType;
@@ -33,8 +33,8 @@ export type Write =
   | (Addressed & { readonly verb: 'check-unchanged'; readonly resourceVersion: string })
   /** Read the object from the server, and continue only if none with this UID exists. */
   | (Addressed & { readonly verb: 'check-gone'; readonly uid: string })
-  /** List the node's pods from the server, and continue only if `podsToDrain` returns none for this time. */
-  | (Addressed & { readonly verb: 'check-drained'; readonly cordonedSince?: string });
+  /** List the node's pods from the server, and continue only if `podsToDrain` returns none for this time and selector. */
+  | (Addressed & { readonly verb: 'check-drained'; readonly cordonedSince?: string; readonly podSelector?: string });
 
 /** The step of a rollout that a decision takes, such as `select` or `drain`. */
 export type DecisionKind =

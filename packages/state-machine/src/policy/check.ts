@@ -1,5 +1,6 @@
 import { isRecord, nearestName } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
+import { parsePodSelector } from './pod-selector.js';
 import { actionErrors } from './actions.js';
 import { dayRange } from './calendar.js';
 import { type KeyName, keyRows, policyKeys } from './keys.js';
@@ -79,6 +80,12 @@ export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
   if (!checked.ok) throw new TypeError(`${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`);
 }
 
+/** For the planners of Gardener's pools. */
+export function refuseStayingPods({ drainPodSelector }: PoolPolicy): void {
+  if (drainPodSelector !== undefined)
+    throw new TypeError("policy.drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes. Remove it.");
+}
+
 const isRecommended = (name: string): boolean => !keyRows.some(([each, { deprecated }]) => each === name && deprecated !== undefined);
 
 const invalid = (field: string, detail: string): PolicyError => ({ code: 'POLICY_INVALID', field, detail });
@@ -97,7 +104,10 @@ function describe({ instancePath, params: { additionalProperty, missingProperty 
 /** What a schema cannot express. */
 function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>, isInUse: boolean): Generator<PolicyError> {
   for (const [field, detail] of actionErrors(policy, isInUse)) yield invalid(field, detail);
-  const { excludedDays, canary, soak } = policy;
+  const { excludedDays, canary, soak, drainPodSelector } = policy;
+  // These would select no pod that anyone has, which is the opposite of what they say.
+  if (typeof drainPodSelector === 'string' && (!parsePodSelector(drainPodSelector) || /^\s*(all|true)\s*$/i.test(drainPodSelector)))
+    yield invalid('drainPodSelector', `must be ${policyKeys.drainPodSelector.value.schema.title}; to drain all pods, remove it`);
   for (const [index, days] of (Array.isArray(excludedDays) ? (excludedDays as unknown[]) : []).entries()) {
     if (typeof days === 'string' && dayRange(days) === undefined)
       yield invalid(`excludedDays[${index}]`, 'must be a date that exists, or two of them with the earlier one first');

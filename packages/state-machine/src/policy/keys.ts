@@ -43,7 +43,7 @@ export interface Key {
   readonly millisecondsOf?: string;
 }
 
-const managerDrains = 'machine-controller-manager drains and releases the nodes that the conductor selects';
+const managerReleases = 'machine-controller-manager releases the nodes that the conductor selects';
 const personChooses = { 'by-hand': 'a person chooses the nodes and their time' };
 const noMachines = { manual: 'the conductor does not see machines', nodes: 'these nodes have no machines' };
 
@@ -185,7 +185,7 @@ export const policyKeys = {
     help: 'Name that is recorded with each cordon.',
     default: 'gardener-inplace',
     isResolved: true,
-    ignoredBy: { manual: 'the conductor cordons no nodes' },
+    ignoredBy: { manual: 'the conductor cordons under the name of its Lease' },
   },
   skipForeignCordons: {
     value: flag,
@@ -205,7 +205,7 @@ export const policyKeys = {
         matching('^[a-z0-9-]{1,63}/[^/\\s*]{1,253}$', 'a disruption budget as namespace/name'),
       ),
     ),
-    help: 'Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a while, in case an operator lifts the budget, and then returns the node to service.',
+    help: 'Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin.',
     default: false,
     isResolved: true,
   },
@@ -214,7 +214,7 @@ export const policyKeys = {
     help: "Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the taint, as in Gardener's shoots.",
     default: false,
     isResolved: true,
-    ignoredBy: { manual: managerDrains },
+    ignoredBy: { manual: managerReleases },
   },
   replaceUnhealthy: {
     value: flag,
@@ -232,8 +232,20 @@ export const policyKeys = {
   },
   drainTimeout: {
     value: duration,
-    help: 'Drain timeout for nodes whose machine states none. A timeout that is stated, here or on the machine, also overrides exhausted disruption budgets when it expires; the default does not.',
+    help: 'How long a drain may go on without progress, or after its window has closed, for nodes whose machine states no timeout. Without `onDrainTimeout`, a stated timeout counts from the start of the drain, and then deletes pods whose eviction is refused.',
     default: '2h',
+  },
+  onDrainTimeout: {
+    value: oneOf('give-back', 'wait', 'force'),
+    help: 'What happens at the drain timeout: the node returns to service without its update, the drain goes on, or the remaining pods are deleted whatever protects them.',
+    otherwise: '`give-back`, but see `drainTimeout`',
+    agentLevel: 2,
+  },
+  drainPodSelector: {
+    value: matching('^.{1,2000}$', 'a label selector such as app!=etcd, or none'),
+    help: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's pools refuse it.",
+    otherwise: 'all',
+    agentLevel: 2,
   },
   updateTimeout: { value: duration, help: 'Update timeout for nodes whose machine states none.', default: '20m' },
   healthTimeout: {
@@ -250,14 +262,13 @@ export const policyKeys = {
     help: 'How many times in a row a node is drained again because its agent reported the wrong target, before it fails.',
     default: 3,
     isResolved: true,
-    ignoredBy: { manual: managerDrains },
+    ignoredBy: { manual: managerReleases },
   },
   maximumParallelEvictions: {
     value: count(),
     help: 'Maximum number of evictions in progress on one node.',
     default: 10,
     isResolved: true,
-    ignoredBy: { manual: managerDrains },
   },
 } as const satisfies Record<string, Key>;
 

@@ -105,8 +105,8 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly skipForeignCordons?: boolean;
   /**
    * Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as
-   * `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a
-   * while, in case an operator lifts the budget, and then returns the node to service. Default: `false`. Limit: 100 entries.
+   * `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin.
+   * Default: `false`. Limit: 100 entries.
    */
   readonly drainDespiteImpossibleBudgets?: boolean | readonly string[];
   /**
@@ -125,10 +125,20 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly waitMinReadySeconds?: boolean;
   /**
-   * Drain timeout for nodes whose machine states none. A timeout that is stated, here or on the machine, also overrides exhausted
-   * disruption budgets when it expires; the default does not. Default: `2h`.
+   * How long a drain may go on without progress, or after its window has closed, for nodes whose machine states no timeout. Without
+   * `onDrainTimeout`, a stated timeout counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`.
    */
   readonly drainTimeout?: string;
+  /**
+   * What happens at the drain timeout: the node returns to service without its update, the drain goes on, or the remaining pods are
+   * deleted whatever protects them. Default: `give-back`, but see `drainTimeout`.
+   */
+  readonly onDrainTimeout?: 'give-back' | 'wait' | 'force';
+  /**
+   * The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's
+   * pools refuse it. Default: all.
+   */
+  readonly drainPodSelector?: string;
   /** Update timeout for nodes whose machine states none. Default: `20m`. */
   readonly updateTimeout?: string;
   /** Health timeout of `replaceUnhealthy` for machines that state none. Default: `10m`. No effect for the conductor or plain nodes. */
@@ -156,7 +166,7 @@ export interface PoolPolicy extends RolloutSchedule {
    * for the conductor.
    */
   readonly maximumRejectedResults?: number;
-  /** Maximum number of evictions in progress on one node. Default: `10`. No effect for the conductor. */
+  /** Maximum number of evictions in progress on one node. Default: `10`. */
   readonly maximumParallelEvictions?: number;
 }
 
@@ -172,8 +182,7 @@ export interface ResolvedPolicy extends PoolPolicy {
   readonly skipForeignCordons: boolean;
   /**
    * Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as
-   * `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a
-   * while, in case an operator lifts the budget, and then returns the node to service.
+   * `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin.
    */
   readonly drainDespiteImpossibleBudgets: boolean | readonly string[];
   /**

@@ -88,6 +88,13 @@ export function longestWindow(calendar: Calendar): number {
 export const openSince = (calendar: Calendar): number | undefined =>
   spansAround(calendar, [-7 * day, 1])?.find(([, to]) => to > Date.parse(calendar.now))?.[0];
 
+/** When the last window since that time closed. Undefined if one is open now, or none has been. */
+export function closedSince(calendar: Calendar, since: number): number | undefined {
+  const time = Date.parse(calendar.now);
+  const end = isAlwaysOpen(calendar.rules.policy) ? undefined : spansAround(calendar, [Math.max(since - time, -366 * day), 1])?.at(-1)?.[1];
+  return end !== undefined && end <= time ? end : undefined;
+}
+
 /** When the next window that is longer than `needed` opens, RFC 3339. */
 export function nextOpening(calendar: Calendar, needed: number): string | undefined {
   for (const days of searchDays) {

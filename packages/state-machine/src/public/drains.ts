@@ -13,6 +13,7 @@ import {
 import * as budgetRules from '../drain/budgets.js';
 import * as force from '../drain/force.js';
 import * as plan from '../drain/plan.js';
+import { selectedPods } from '../policy/pod-selector.js';
 import * as podRules from '../drain/pods.js';
 import * as volumes from '../drain/volumes.js';
 import { isDrainForced } from '../drivers/machines/context.js';
@@ -38,9 +39,13 @@ export const staysBecause = (pod: ObjectInput<Pod>, cordonedSince?: string | Dat
  * The pods that must leave a node before its update, including terminating ones. Highest priority first, then by namespace and name.
  *
  * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left out.
+ * @param podSelector if given, only pods that it selects, as for the policy's `drainPodSelector`.
  */
-export const podsToDrain = (pods: Pods, cordonedSince?: string | Date): readonly Pod[] =>
-  podRules.podsToDrain(pods.map(readablePod), timestampOf(cordonedSince));
+export const podsToDrain = (pods: Pods, cordonedSince?: string | Date, podSelector?: string): readonly Pod[] =>
+  podRules.podsToDrain(
+    selectedPods(pods.map(readablePod), typeof podSelector === 'string' ? podSelector : undefined),
+    timestampOf(cordonedSince),
+  );
 
 /** Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
 export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean => budgetRules.covers(readableBudget(budget), readablePod(pod));

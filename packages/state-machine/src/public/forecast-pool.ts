@@ -9,6 +9,7 @@ import { forecastConductor } from '../drivers/manual/forecast.js';
 import type { NodePool } from '../drivers/manual/node-pools.js';
 import { readConductorRecord } from '../drivers/manual/record.js';
 import { runningPolicy } from '../drivers/manual/running-policy.js';
+import type { ConductorSnapshot } from '../drivers/manual/types.js';
 import { rolloutOfNodes } from '../drivers/nodes/driver.js';
 import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
@@ -67,7 +68,7 @@ export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot | 
   const now = requireTimestamp(options.now, 'forecastPool: now');
   if ('review' in pool) return ofInPlacePool(pool, now, options);
   if ('target' in pool) return ofNodes(pool, now, options);
-  if (!('snapshot' in pool)) return conducted(pool.name, pool.cluster, options);
+  if (!('snapshot' in pool)) return conducted(pool.name, { ...pool.cluster, otherNodes: [] }, options);
   const view = viewPool(pool.snapshot);
   const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? view.snapshot.pods ?? [] });
   const budgets = (view.snapshot.budgets ?? []).map((budget) => withStatus(budget, pods));
@@ -77,7 +78,7 @@ export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot | 
   if ((options.assumeConductor || options.lease !== undefined) && !view.isAuto && !view.isPaused && !view.isUnclear) {
     const forecast = conducted(
       pool.name,
-      { nodes: labelledNodes(pool.name, view), pods, budgets, volumes: view.snapshot.volumes ?? [] },
+      { nodes: labelledNodes(pool.name, view), otherNodes: view.snapshot.otherNodes, pods, budgets, volumes: view.snapshot.volumes ?? [] },
       options,
     );
     return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
@@ -119,7 +120,7 @@ const labelledNodes = (pool: string, { members }: PoolView): readonly Node[] =>
     return node === undefined ? [] : [{ ...node, metadata: { ...node.metadata, labels } }];
   });
 
-function conducted(pool: string, objects: NodePool['cluster'], options: ForecastPoolOptions): PoolForecast {
+function conducted(pool: string, objects: Omit<ConductorSnapshot, 'pool' | 'lease'>, options: ForecastPoolOptions): PoolForecast {
   const { lease, shootInfo, changes } = options;
   const stored = readConductorRecord(lease);
   const isReadable = stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);

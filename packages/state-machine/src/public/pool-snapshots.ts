@@ -90,6 +90,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
     (node) => readableMetadata(node).labels?.[marks.pool] ?? [],
   );
   const controlPlane = nodes.filter((node) => isControlPlaneNode({ metadata: readableMetadata(node) }));
+  const guarded = new Set(budgets.map((budget) => readableMetadata(budget).namespace));
   const twinOf = indexTwins(nodes.map(readableNode));
   const pools = byKeys(
     deployments.filter((deployment) => deployment?.spec?.strategy?.type === 'InPlaceUpdate'),
@@ -116,12 +117,14 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const awayElsewhere = away.filter((node) => !names.has(node));
       const siblings = [...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []).filter(({ node }) => node === '' || !names.has(node));
       const hasControlPlane = controlPlane.some((node) => names.has(nameOf(node)));
-      const otherNodes = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
+      const peers = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
+      // Pods need another node only for the sake of a budget.
+      const isCovered = ownPods.some(({ pod }) => guarded.has(readableMetadata(pod).namespace));
       const otherRecords = (hasControlPlane ? [...pools.values()].filter((each) => each !== own).flat() : []).flatMap(
         (deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? [],
       );
       const otherPods = [
-        ...new Set([...siblings, ...[...awayElsewhere, ...otherNodes.map(nameOf)].flatMap((node) => podsByNode.get(node) ?? [])]),
+        ...new Set([...siblings, ...[...awayElsewhere, ...peers.map(nameOf)].flatMap((node) => podsByNode.get(node) ?? [])]),
       ];
       return {
         namespace,
@@ -147,7 +150,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           budgets,
           ...(volumes !== undefined && volumes.length > 0 && { volumes }),
           ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
-          ...(hasControlPlane && { otherNodes, otherRecords }),
+          ...(hasControlPlane && { otherNodes: peers, otherRecords }),
+          ...(isCovered && { otherNodes: nodes.filter((node) => !names.has(nameOf(node))) }),
         },
       };
     });

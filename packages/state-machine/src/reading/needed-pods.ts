@@ -3,7 +3,7 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
 import { doNotDisturbMark } from '../drain/pods.js';
-import { lastUpdateTimes } from '../node/history.js';
+import { lastUpdateTimes, refusalOf } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { readableBudget, readableNode } from '../objects/read.js';
@@ -71,7 +71,9 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
-  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers]), ...progress.flatMap(judgedIn)]);
+  // Whether the obstacle of a node that was given back has changed depends on the pods of the whole pool.
+  const setBack = rolling.flatMap((pool) => (pool.members.some((each) => refusalOf(each.node)) ? pool.members : []));
+  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers, ...setBack]), ...progress.flatMap(judgedIn)]);
   for (const each of progress) await readEvicted(lists, each);
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.

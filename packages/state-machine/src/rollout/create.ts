@@ -1,20 +1,21 @@
 import { resources } from '@gardener-inplace/api';
-import { type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
+import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
+import { hasDrainLimit } from '../drain/force.js';
 import { isUpdatedByGardenlet } from '../node/marks.js';
-import type { Blocker } from '../objects/blocker.js';
-import { lazy, nameOf, own } from '../objects/helpers.js';
+import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
 import { withRecorded } from '../policy/actions.js';
 import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
 import { rulesOf } from '../policy/rules.js';
-import { nodeToTry, updatesAround } from './gates/budgets.js';
+import { mayTry, updatesAround } from './gates/budgets.js';
 import { recordedActions } from './gates/calls/calls.js';
 import { candidatesOf, startsOf } from './gates/candidates.js';
 import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';
 import { isMeltdown, resolveLimit } from './gates/limit.js';
+import { setbacksOf } from './gates/setbacks.js';
 import { automatic, type RolloutNode } from './node.js';
-import { hasSlot } from './observe/nodes.js';
+import { drainStartOf, hasSlot } from './observe/nodes.js';
 import type { ClusterFacts, Driver, Pool, RolloutContext } from './types.js';
 
 /** The one way into the core: joins what a driver knows with the policy. The costly parts are computed when they are first asked for. */
@@ -24,7 +25,6 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
   policy: ResolvedPolicy,
   now: string,
 ): RolloutContext<N, D> {
-  const obstacles = new Map<RolloutNode, Blocker | undefined>();
   const rollout: RolloutContext<N, D> = {
     ...pool,
     driver,
@@ -36,8 +36,9 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     disruptions: driver.disruptions,
     controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
     updatesAround: lazy(() => updatesAround(pool)),
-    obstacleOf: (each) => (obstacles.has(each) ? obstacles : obstacles.set(each, obstacleOf(rollout, each))).get(each),
-    nodeToTry: lazy(() => nodeToTry(rollout)),
+    obstacleOf: memoized((each) => obstacleOf(rollout, each)),
+    mayTry: lazy(() => mayTry(rollout)),
+    setbacks: lazy(() => setbacksOf(rollout)),
     candidates: lazy(() => candidatesOf(rollout)),
     halt: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
     starts: lazy(() => startsOf(rollout)),
@@ -52,22 +53,35 @@ function scheduleOf({ policy, isAuto, size, record, cluster, driver }: RolloutCo
   return stated.failureBudget === undefined ? stated : { ...stated, failureBudget: resolveLimit(stated.failureBudget, size) };
 }
 
-/** The evictions of a pool that we drain ourselves. */
-export function disruptionsOfPool(pool: Pool, policy: ResolvedPolicy, rolloutStart: number): Disruptions {
-  const { nodes, budgets = [], volumes, awayElsewhere = [], otherPods = [] } = pool.cluster;
-  const members = budgets.length === 0 ? [] : pool.nodes;
-  const claims = new Map(members.map(({ name, marks: found }) => [name, found.claim?.since]));
+/** The evictions of a pool. `known` is what the driver knows better. */
+export function disruptionsOfPool(
+  pool: Pool,
+  policy: ResolvedPolicy,
+  rolloutStart: number | undefined,
+  known: Partial<DisruptionFacts> = {},
+): Disruptions {
+  const { nodes, otherNodes, budgets = [], volumes, awayElsewhere = [], otherPods = [] } = pool.cluster;
+  const members = new Map(budgets.length === 0 ? [] : pool.nodes.map((each) => [each.name, each]));
   const elsewhere = indexPods(otherPods);
-  const draining = members.filter((each) => hasSlot(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase));
+  const draining = [...members.values()].filter(
+    (each) => hasSlot(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
+  );
+  const { onDrainTimeout, drainDespiteImpossibleBudgets: chosen } = policy;
+  // A drain that cannot be called off ends by force, whatever the policy says.
+  const overridden = onDrainTimeout === 'force' || ((onDrainTimeout === undefined || known.canGiveBack !== false) && chosen);
   return disruptionsOf({
     nodes,
-    podsOn: (name) => (claims.has(name) || elsewhere(name).length === 0 ? pool.podsOn(name) : elsewhere(name)),
+    otherNodes: otherNodes && (() => otherNodes),
+    podsOn: (name) => (members.has(name) || elsewhere(name).length === 0 ? pool.podsOn(name) : elsewhere(name)),
+    podSelector: policy.drainPodSelector,
     budgets,
     volumes,
-    drainSince: (name) => claims.get(name),
+    drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
+    hasLimit: (name) => members.has(name) && hasDrainLimit(policy, members.get(name)!.settings),
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
-    override: { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart },
+    override: { budgets: overridden, rolloutStart },
     canGiveBack: true,
+    ...known,
   });
 }
 

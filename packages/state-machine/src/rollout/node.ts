@@ -5,8 +5,8 @@ import type { Phase } from '../node/phase.js';
 import { nameOf } from '../objects/helpers.js';
 
 /**
- * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and we drain it. `handed-over`: we select
- * it, and machine-controller-manager does the rest, which cannot be taken back.
+ * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and we drain it. `handed-over`: we drain
+ * it if we may, and then select it. machine-controller-manager does the rest, which cannot be taken back.
  */
 export type Selector = 'ours' | 'by-person' | 'handed-over';
 
@@ -47,6 +47,8 @@ export interface Standing {
   readonly state: 'waiting' | 'updating' | 'failed' | 'done' | 'leaving';
   /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
   readonly endedAt?: string | undefined;
+  /** When its update began, if its marks do not show that. */
+  readonly startedAt?: string | undefined;
   /** A waiting node whose update may have begun all the same. */
   readonly isPending?: boolean | undefined;
   /** An updating node that still runs the old version, so that a baseline can be taken. */
@@ -70,8 +72,6 @@ interface NodeSettings {
   readonly minReadySeconds?: number | undefined;
   /** A person asked to delete its pods instead of evicting them. */
   readonly isDrainForced?: boolean | undefined;
-  /** How a person can ask for that, as a phrase. */
-  readonly howToForce?: string | undefined;
   /** The conditions that make it unhealthy when they are true, separated by commas. */
   readonly problemConditions?: string | undefined;
   /** The taints that it is meant to have, unchecked. */

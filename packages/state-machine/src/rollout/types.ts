@@ -2,6 +2,8 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
 import type { EvictionAnswer } from '../drain/plan.js';
+import type { Obstacle } from '../node/drain-note.js';
+import type { Refusal } from '../node/history.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
@@ -98,6 +100,11 @@ export interface UpdatesAround {
   readonly endedAfter: (time: string) => { readonly name: string; readonly ended: number } | undefined;
 }
 
+export interface Setback extends Refusal {
+  readonly name: string;
+  readonly obstacle: Obstacle | undefined;
+}
+
 /** What every part of the core decides on. The functions compute their answer once. */
 export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends Driver<N> = Driver<N>> extends Pool<N> {
   readonly driver: D;
@@ -115,8 +122,10 @@ export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends D
   readonly updatesAround: () => UpdatesAround;
   /** What the gates say about a waiting node, disruption budgets apart. */
   readonly obstacleOf: (node: RolloutNode) => Blocker | undefined;
-  /** The one node that is drained although a disruption budget allows nothing. */
-  readonly nodeToTry: () => RolloutNode | undefined;
+  /** Whether a node may be tried whose pods are likely to resist. */
+  readonly mayTry: () => boolean;
+  /** The waiting nodes that were given back, and whose obstacle is still there. */
+  readonly setbacks: () => readonly Setback[];
   /** The nodes that could begin now, if the pool and the policy allow it. */
   readonly candidates: () => readonly N[];
   /** Why the state of the pool lets us select no node. */

@@ -12,7 +12,6 @@ import {
   planInPlacePool,
   type PoolForecast,
   type PoolPolicy,
-  resolvePolicy,
   rolloutHistory,
   setAsideWrite,
   type Write,
@@ -32,9 +31,9 @@ const advice = adviceWith({ select: (node) => `run kubectl inplace select ${node
 export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
   const [name, isAuto] = [nameOf(stored), stored.spec.orchestrationType !== 'Manual'];
   const snapshotWith = (policy?: PoolPolicy) => snapshotOf(stored, objects, policy);
-  function drainTimeout(given: PoolPolicy): number | undefined {
+  function drainPolicy(given: PoolPolicy): PoolPolicy | undefined {
     const policy = checkPolicy(ifGiven(given) ?? stored.spec.policy ?? {});
-    return policy.ok ? resolvePolicy(policy.value).drainTimeoutMilliseconds : undefined;
+    return policy.ok ? policy.value : undefined;
   }
   const pool: Pool = {
     ...{ name, namespace: '', advice, isAuto, mayBeConducted: false },
@@ -43,7 +42,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
         // A node that another pool selects too obeys neither.
         if (assignmentOf(node, objects.inPlacePools ?? []).pool !== stored) return [];
         const { phase, marks } = decodeNode(node);
-        return { name: nameOf(node), pool, node, phase, marks, isAuto, target: marks.claim?.target, drainTimeout };
+        return { name: nameOf(node), pool, node, phase, marks, isAuto, target: marks.claim?.target, drainPolicy };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
     report: (policy, now) => reportOf(snapshotWith(policy), isAuto, now),

@@ -8,7 +8,6 @@ import {
   nodePools,
   planNodes,
   type PoolPolicy,
-  resolvePolicy,
   rolloutHistory,
 } from '@gardener-inplace/state-machine';
 import { adviceWith } from '../../output/advice.js';
@@ -59,13 +58,13 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     };
   }
 
-  const drainTimeout = (policy: PoolPolicy): number => resolvePolicy(ifGiven(policy) ?? source.policy).drainTimeoutMilliseconds;
+  const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
   const pool: Pool = {
     ...{ name, namespace, advice, isAuto: true, mayBeConducted: false, report },
     members: () =>
       nodes.map((node) => {
         const state = decodeNode(node);
-        return { ...state, name: nameOf(node), pool, node, isAuto: true, target: state.marks.claim?.target, drainTimeout };
+        return { ...state, name: nameOf(node), pool, node, isAuto: true, target: state.marks.claim?.target, drainPolicy };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
     history(policy, now) {

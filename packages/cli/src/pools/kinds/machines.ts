@@ -13,11 +13,11 @@ import {
   type PoolReport,
   type PoolStatus,
   recordHolder,
-  resolvePolicy,
   rolloutHistory,
   setAsideWrite,
   viewPool,
 } from '@gardener-inplace/state-machine';
+import { forGardener } from '../../files/read-policy.js';
 import { advice } from '../../output/advice.js';
 import { limitLines } from '../../output/pool-report.js';
 import { withConfiguredTarget } from '../../output/versions.js';
@@ -39,15 +39,19 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
         return {
           ...{ name: nameOf(node), pool, node, phase, marks: state.marks, isAuto: deployment.isAuto, isUpdated },
           target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
-          drainTimeout: (policy) => (stated.ok ? stated.value : resolvePolicy(policy).drainTimeoutMilliseconds),
+          drainPolicy: (policy) => ({
+            ...forGardener(policy),
+            ...(stated.ok && { drainTimeoutMilliseconds: stated.value }),
+            ...(snapshot.leader === 'machine-controller-manager' && { onDrainTimeout: 'force' }),
+          }),
         };
       }),
     unknowns: () => [],
-    report: (policy, now) => reportOf(source, view.isAuto, objects, policy, now),
-    history: (policy, now) => rolloutHistory(source, { ...facts, policy: ifGiven(policy), now }),
-    forecast: (_, options) => forecastPool(source, { ...options, ...facts }),
+    report: (policy, now) => reportOf(source, view.isAuto, objects, forGardener(policy), now),
+    history: (policy, now) => rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
+    forecast: (_, options) => forecastPool(source, { ...options, ...facts, policy: options.policy && forGardener(options.policy) }),
     plan: (_, policy, now) => ({
-      decisions: planPool(snapshot, policy, now),
+      decisions: planPool(snapshot, forGardener(policy), now),
       leader: snapshot.leader,
       nodes: explain(snapshot, policy, now).nodes,
     }),
@@ -88,7 +92,8 @@ function reportOf(source: NamedPool, isAuto: boolean, objects: ClusterObjects, p
 function withConductor(report: PoolReport, conducted: NodePoolReport): PoolReport {
   const byName = new Map(conducted.nodes.map((node) => [node.node, node]));
   const nodes = report.nodes.map((node) => {
-    const { waitsFor = 'SELECTION', blocker = node.blocker } = byName.get(node.missingNode ?? node.node) ?? {};
+    const { waitsFor = 'SELECTION', blocker = node.blocker, phase } = byName.get(node.missingNode ?? node.node) ?? {};
+    if (node.phase === 'Candidate' && phase === 'Draining') return { ...node, phase, waitsFor, blocker };
     const isKnownBetter = node.waitsFor === 'MANUAL' ? waitsFor !== 'SELECTION' : recordedReasons.includes(waitsFor);
     return isKnownBetter ? { ...node, waitsFor, blocker } : node;
   });

@@ -8,6 +8,7 @@ import {
   setAsideWrite,
 } from '@gardener-inplace/state-machine';
 import type { Call } from '../../command-line/command.js';
+import { forGardener } from '../../files/read-policy.js';
 import { advice } from '../../output/advice.js';
 import { unknown, withConfiguredTarget } from '../../output/versions.js';
 import { type ClusterObjects, conductorFacts, ifGiven, uncheckedPods } from '../find-pool.js';
@@ -48,14 +49,11 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
         ...{ ...member, pool, isAuto: undefined },
         // Only a claim shows that our controller is in charge. It replaces a target that is out of date.
         target: member.marks.claim?.target,
-        drainTimeout(policy) {
-          const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
-          return isDrainTimeoutStated ? drainTimeoutMilliseconds : undefined;
-        },
+        drainPolicy: (policy) => (resolvePolicy(forGardener(policy)).isDrainTimeoutStated || policy.onDrainTimeout ? policy : undefined),
       })),
     unknowns: (call) => [withoutMachines(call) ?? [], doubt?.detail ?? [], uncheckedPods(call, objects)].flat(),
     report(policy, now) {
-      const own = explainNodePool(source, { ...facts, policy: ifGiven(policy), now });
+      const own = explainNodePool(source, { ...facts, policy: ifGiven(forGardener(policy)), now });
       const report = withConfiguredTarget(own, objects.configuredVersions?.get(name));
       const { nodes, away, limit = unknown } = report;
       return {
@@ -64,8 +62,8 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
         cells: { MACHINE: ({ machine }) => machine },
       };
     },
-    history: (policy, now) => rolloutHistory(source, { ...facts, policy: ifGiven(policy), now }),
-    forecast: (_, options) => forecastPool(source, { ...options, ...facts }),
+    history: (policy, now) => rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
+    forecast: (_, options) => forecastPool(source, { ...options, ...facts, policy: options.policy && forGardener(options.policy) }),
     setAside: (...request) => setAsideWrite(source, ...request),
   };
   return pool;

@@ -63,7 +63,6 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
       maxEvictRetries: machine.spec.maxEvictRetries,
       minReadySeconds: spec.minReadySeconds,
       isDrainForced: isDrainForced(machine),
-      howToForce: `label machine ${nameOf(machine)} ${marks.forceDrain}=True`,
       problemConditions: machine.spec.nodeConditions,
       wantedTaints: spec.template.spec.nodeTemplate?.spec?.taints,
       isTaintedByManager: member.set.metadata?.annotations?.[marks.preferNoSchedule] !== undefined,

@@ -6,6 +6,7 @@ import { countOf, lazy, listed, nameOf, own } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import { data } from '../../objects/shape.js';
 import { timeoutOf } from '../../objects/time.js';
+import { refuseStayingPods } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
 import { notBack, outageOf } from '../../rollout/gates/limit.js';
@@ -36,6 +37,7 @@ export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: stri
 }
 
 function createContext(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
+  refuseStayingPods(stated);
   const view = viewPool(snapshot);
   const policy = resolvePolicy(stated);
   const nodes = view.members.map((member) => machineNodeOf(view, member)).filter((each) => each !== undefined);

@@ -139,7 +139,17 @@ function memberReport(member: Member, context: StepContext, evidence: Evidence, 
     settings: { problemConditions },
   } = each;
   const { leader } = context.view.snapshot;
-  return nodeReport(node, { ...facts, notes: notesOn(context, each), pods: context.podsOn(name), problemConditions, leader }, evidence);
+  return nodeReport(
+    node,
+    {
+      ...facts,
+      notes: notesOn(context, each, leader === 'machine-controller-manager'),
+      pods: context.podsOn(name),
+      problemConditions,
+      leader,
+    },
+    evidence,
+  );
 }
 
 /** The machine controller notes on the Machine why it cannot create, drain or delete it. */

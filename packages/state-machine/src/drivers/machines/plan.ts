@@ -110,7 +110,7 @@ export function decisionsOf(context: StepContext): readonly Decision[] {
 export function planNodeDrain(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
   const context = contextOf(snapshot, policy, requireTimestamp(time, 'planNodeDrain: now'));
   const each = context.nodes.find(({ name }) => name === node);
-  return each && drainOf(context, each);
+  return each && drainOf(context, each)?.plan;
 }
 
 /**

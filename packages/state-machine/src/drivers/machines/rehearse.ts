@@ -10,6 +10,7 @@ import {
   toPlain,
 } from '@gardener-inplace/api';
 import { drainBlockers } from '../../drain/budgets.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { isTerminating } from '../../objects/helpers.js';
 import { mergePatch, strategicPatch } from '../../objects/merge.js';
@@ -69,13 +70,10 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
     const { plural } = write.resource;
     const rows = tables.get(plural) ?? new Map<string, Stored>();
     const found = find(plural, write.object);
-    if (write.verb === 'check-drained')
-      return (
-        podsToDrain(
-          all<Pod>('pods').filter((pod) => pod.spec?.nodeName === write.object.name),
-          write.cordonedSince,
-        ).length === 0
-      );
+    if (write.verb === 'check-drained') {
+      const pods = all<Pod>('pods').filter((pod) => pod.spec?.nodeName === write.object.name);
+      return podsToDrain(selectedPods(pods, write.podSelector), write.cordonedSince).length === 0;
+    }
     if (write.verb === 'check-gone') return found?.metadata?.uid !== write.uid;
     if (write.verb === 'create') {
       if (found !== undefined) return false;

@@ -29,8 +29,8 @@ export interface PoolSnapshot {
   /** Pods on the pool's nodes. */
   readonly pods?: readonly Pod[];
   /**
-   * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and `otherNodes`, and for `waitForPods` those of workloads that
-   * have run in the pool.
+   * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and on other control plane nodes, those that wait for a node,
+   * and for `waitForPods` those of workloads that have run in the pool.
    */
   readonly otherPods?: readonly Pod[];
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
@@ -45,7 +45,7 @@ export interface PoolSnapshot {
   readonly volumes?: readonly object[];
   /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
   readonly awayElsewhere?: readonly string[];
-  /** If the pool has control plane nodes: those outside it. Only one of all may be away. */
+  /** The nodes outside the pool. They may take its pods, and only one control plane node of all may be away. */
   readonly otherNodes?: readonly Node[];
   /** If the pool has control plane nodes: the values of the annotation `marks.poolRecord` on the deployments of other pools. */
   readonly otherRecords?: readonly string[];
@@ -160,7 +160,7 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
       nodes: nodes.objects,
       pods: pods.objects,
       ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
-      ...(otherNodes.objects.length > 0 && { otherNodes: otherNodes.objects }),
+      ...(found.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
       budgets: budgets.objects,
       ...rest.values,
     },

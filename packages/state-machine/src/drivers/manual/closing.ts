@@ -1,4 +1,4 @@
-import { marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
+import { isRecord, marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { closingPatch, openingPatch } from '../../node/closed.js';
 import { stagingOf } from '../../node/staging.js';
@@ -7,7 +7,8 @@ import { readableMetadata } from '../../objects/read.js';
 import { closedNames } from '../../rollout/gates/closing.js';
 import { formatProgress, parseProgress } from '../../rollout/record/progress.js';
 import type { Starts } from '../../rollout/types.js';
-import type { ObservedNode } from './observe.js';
+import { releaseWrites } from './drain.js';
+import { type ObservedNode, observeNode } from './observe.js';
 import { conductorLease, readConductorRecord } from './record.js';
 import type { ConductorSnapshot, ConductorWrite } from './types.js';
 import type { ConductorView } from './view.js';
@@ -39,8 +40,9 @@ export function closingWrites(view: ConductorView, pool: string, { progress, sta
 }
 
 /**
- * The writes with which a conductor that stops takes back its unused marks: it opens the nodes that it has closed to new pods, gives up
- * their turns, and withdraws its requests to stage. Nothing else would before its next run. The writes are independent of each other. If one is refused, read again and ask again.
+ * The writes with which a conductor that stops takes back its unused marks: it gives back the nodes that it has not handed over, opens
+ * those that it has closed to new pods, gives up their turns, and withdraws its requests to stage. Nothing else would before its next run.
+ * The writes are independent of each other. If one is refused, read again and ask again.
  *
  * @throws TypeError if a field of the snapshot is missing
  * @example for (const write of withdrawalWrites({ pool: 'gpu', lease, nodes })) await send(write);
@@ -49,13 +51,13 @@ export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lea
   requireOptions('withdrawalWrites', snapshot, ['pool', 'nodes'], ['lease']);
   const { pool, lease } = snapshot;
   const { nodes } = readNodeObjects('withdrawalWrites', { nodes: snapshot.nodes });
-  const opened = taintWrites('open', pool, nodes);
-  const withdrawn = { [marks.stagingRequest]: null };
+  const owner = conductorLease(pool).name;
   const writes = nodes.flatMap((node): ConductorWrite | [] => {
-    const open = opened.find(({ object }) => object.name === nameOf(node));
-    if (stagingOf(node).request?.owner !== conductorLease(pool).name) return open ?? [];
-    const write = nodeWrite('stage', { name: nameOf(node), node }, { annotations: withdrawn });
-    return open === undefined ? write : { ...open, body: { ...open.body, ...write.body } };
+    const seen = observeNode(node);
+    const unasked =
+      stagingOf(node).request?.owner === owner ? [nodeWrite('stage', seen, { annotations: { [marks.stagingRequest]: null } })] : [];
+    const all = [...releaseWrites(seen, owner), ...taintWrites('open', pool, [node]), ...unasked];
+    return all[0] === undefined ? [] : { ...all[0], body: all.map(({ body }) => body).reduce(joinPatches) };
   });
   const stored = readConductorRecord(lease);
   const record = stored.ok ? stored.value : undefined;
@@ -67,3 +69,11 @@ export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lea
     recordWrite(pool, readableMetadata(lease), { ...record, progress: formatProgress({ ...progress, closed: undefined }) }),
   ];
 }
+
+/** Unlike applying one to the other, this keeps each null. */
+const joinPatches = (first: object, second: object): object => ({
+  ...first,
+  ...Object.fromEntries(
+    Object.entries(second).map(([key, value]) => [key, isRecord(value) ? joinPatches(Object(Reflect.get(first, key)), value) : value]),
+  ),
+});

@@ -1,13 +1,16 @@
 // A conducted pool as a rollout of the core.
-import { type Disruptions, disruptionsOf, indexPods } from '../../drain/disruptions.js';
+import { readNodeObjects } from '../../drain/cluster.js';
+import { indexPods } from '../../drain/disruptions.js';
+import { parsePodSelector } from '../../policy/pod-selector.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
+import { lazy } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import { readAs } from '../../objects/shape.js';
 import { factShapes } from '../../objects/shapes.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
-import { createRollout } from '../../rollout/create.js';
+import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
 import type { Standing } from '../../rollout/node.js';
 import { removalOfLeaving } from '../../rollout/observe/nodes.js';
 import { parseProgress, type RolloutProgress } from '../../rollout/record/progress.js';
@@ -16,15 +19,29 @@ import type { Driver, Pool, RolloutContext } from '../../rollout/types.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, conductorLease, type ConductorRecord, recordAnnotation } from './record.js';
 import { failureOf, hasSucceeded, seemsAutomatic } from './slots.js';
-import type { BlockerOfConductor, ConductorSnapshot } from './types.js';
+import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
 export type ConductedNode = ObservedNode & Standing;
 
 export type ConductorRollout = RolloutContext<ConductedNode>;
 
-/** @param stages false to leave out the wait for staging */
-export function rolloutOfConductor(view: ConductorView, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string, stages = false) {
+/** What the conductor does before it selects a node. A reader goes by the record. */
+export interface Abilities {
+  readonly stages?: boolean;
+  readonly drains?: boolean;
+}
+
+export function rolloutOfConductor(
+  view: ConductorView,
+  snapshot: DrainingSnapshot,
+  stated: PoolPolicy,
+  now: string,
+  abilities: Abilities = {},
+) {
+  const { stages = false, drains = view.stored.ok && view.stored.value?.drainsFirst === true } = abilities;
+  const policy = resolvePolicy(withPodHold(stated));
+  const others = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);
   const { stored, record, setAside, byName, pending, started, stalled, maxUnavailable } = view;
   const before = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   const progress = before && gateProgress(before, view);
@@ -44,6 +61,8 @@ export function rolloutOfConductor(view: ConductorView, snapshot: ConductorSnaps
       pods: view.pods,
       budgets: view.budgets,
       volumes: view.volumes,
+      awayElsewhere: others.filter(({ step, failure }) => step !== undefined && failure === undefined).map(({ name }) => name),
+      evictions: readAs(snapshot.evictions, factShapes.evictions).value as DrainingSnapshot['evictions'],
       shootInfo: snapshot.shootInfo,
       replicas: snapshot.replicas,
       answers: readAs(snapshot.answers, factShapes.answers).value as ConductorSnapshot['answers'],
@@ -51,6 +70,7 @@ export function rolloutOfConductor(view: ConductorView, snapshot: ConductorSnaps
     },
     podsOn: indexPods(view.pods),
   };
+  const otherPods = `app.kubernetes.io/name!=${view.owner}`;
   const absence = snapshot.isAfterGap === true ? 'unseen' : undefined;
   const driver: Driver<ConductedNode> = {
     limit: { replicas: nodes.length, maxUnavailable, surge: 0, selected: away.length, down: 0, free: maxUnavailable - away.length },
@@ -61,7 +81,15 @@ export function rolloutOfConductor(view: ConductorView, snapshot: ConductorSnaps
       isWaiting(each) && !started.has(each.name) && !stalled.has(each.name) && (pending.size === 0 || pending.has(each.name)),
     gates: [],
     unavailable: () => away.flatMap(({ name, outOfService }) => (slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`)),
-    disruptions: disruptionsOfConductor(view, policy),
+    disruptions: disruptionsOfPool(pool, policy, record && startOf(record), {
+      otherNodes: snapshot.otherNodes && lazy(() => readNodeObjects('planConductor', { nodes: snapshot.otherNodes! }).nodes),
+      // A conductor that evicted its own pod would give the node back as it stops.
+      podSelector: parsePodSelector(otherPods) && otherPods,
+      draining: [...nodes, ...others]
+        .filter(({ name, step }) => step === 'selected' || step === 'draining' || stalled.has(name))
+        .map(({ name }) => name),
+      canGiveBack: drains,
+    }),
     // A record without the stored progress is that of a new rollout.
     followTargets: () => ({ progress, isNewRollout: before?.progress !== record?.progress, isTargetKnown: false }),
     recordsAll: true,
@@ -70,7 +98,7 @@ export function rolloutOfConductor(view: ConductorView, snapshot: ConductorSnaps
     removalOf: (name, uid) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!, uid) ? 'intended' : undefined) : absence),
     deadlineOf: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
   };
-  return createRollout(pool, driver, resolvePolicy(withPodHold(policy)), now);
+  return createRollout(pool, driver, policy, now);
 }
 
 const automaticPool = blocked('POOL_SEEMS_AUTOMATIC', 'something else keeps selecting nodes, so the pool seems to be automatic');
@@ -97,7 +125,7 @@ function gateProgress(before: ConductorRecord, { record, byName }: ConductorView
 }
 
 function conductedNodes(view: ConductorView): readonly ConductedNode[] {
-  const ends = new Map(view.record?.finished.map((update) => [update.node, endOf(update)]));
+  const ends = new Map(view.record?.finished.map((update) => [update.node, { startedAt: update.startedAt, endedAt: endOf(update) }]));
   function standingOf(seen: ObservedNode): Standing {
     const { node, name, step } = seen;
     const slot = view.started.get(name);
@@ -109,7 +137,7 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
     if (slot !== undefined) return { state: 'updating', isReturning };
     if (seen.isCandidate) return { state: 'waiting', isPending: view.pending.has(name) };
     const isOfThisRollout = ends.has(name) && !seen.isBeingRemoved;
-    return { state: 'done', endedAt: ends.get(name), hasSuccess: seen.success !== undefined, isOfThisRollout };
+    return { state: 'done', ...ends.get(name), hasSuccess: seen.success !== undefined, isOfThisRollout };
   }
   return view.nodes.map((seen) => Object.assign({ ...seen, isWorking: !takesSlot(view, seen) }, standingOf(seen)));
 }
@@ -120,24 +148,9 @@ const longestReturnMilliseconds = 10 * 60_000;
 const endOf = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =>
   Date.parse(endedAt) - Date.parse(updatedAt) > longestReturnMilliseconds ? updatedAt : endedAt;
 
-/** The drains of other pools use the same disruption budgets. */
-function disruptionsOfConductor(
-  { nodes, otherNodes, pods, budgets, volumes, record, stalled }: ConductorView,
-  policy: PoolPolicy,
-): Disruptions {
-  const all = [...nodes, ...(budgets.length === 0 ? [] : otherNodes.map(observeNode))];
-  // Updates that began before the pool was changed again count too.
-  const starts = record && [record.firstStartedAt ?? record.startedAt, ...record.slots.map(({ startedAt }) => startedAt)].map(Date.parse);
-  return disruptionsOf({
-    nodes: all.map(({ node }) => node),
-    podsOn: indexPods(pods),
-    budgets,
-    volumes,
-    draining: all.filter(({ name, step }) => step === 'selected' || step === 'draining' || stalled.has(name)).map(({ name }) => name),
-    override: { budgets: policy.drainDespiteImpossibleBudgets, rolloutStart: starts && Math.min(...starts) },
-    canGiveBack: false,
-  });
-}
+/** Updates that began before the pool was changed again count too. */
+const startOf = ({ startedAt, firstStartedAt = startedAt, slots }: ConductorRecord): number =>
+  Math.min(Date.parse(firstStartedAt), ...slots.map((slot) => Date.parse(slot.startedAt)));
 
 /** A conductor has always reported these gates under two codes of its own. */
 const renamed: ReadonlySet<string> = new Set(['GARDENLET', 'SCALED_DOWN', 'FOREIGN_CORDON', 'NOT_READY', 'NODE_TAINTED']);

@@ -25,7 +25,7 @@ import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
 import { hasVerdict, isOutdated, isTimedOut, judgeConducted, type ReasonContext, reasonContext, reasonOf } from './reasons.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
-import type { ConductorPlan, ConductorSnapshot } from './types.js';
+import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
 
 /** Options of `explainNodePool`. */
 export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas'>> {
@@ -78,9 +78,9 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const { lease, shootInfo, replicas } = options;
   // Without a request no conductor may be running, and then a node waits for its selection.
   const stages = members.some(({ node }) => isAsked(node));
-  const snapshot = { ...cluster, pool: pool.name, lease, shootInfo, replicas };
+  const snapshot = { ...cluster, otherNodes: [], pool: pool.name, lease, shootInfo, replicas };
   const isPlanned = pool.isRolling || record !== undefined || !stored.ok;
-  const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, stages);
+  const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, { stages });
   const plan = isPlanned ? found : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
   const isRolling = pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
@@ -148,9 +148,11 @@ function versionsIn(members: readonly PoolNode[], record: ConductorRecord | unde
 }
 
 /** A plan describes the pool after its writes, under a default limit of 1. Neither may be reported as a fact. */
-function currentBlocker({ blocker, writes }: ConductorPlan, limit: number | undefined): ConductorPlan['blocker'] {
+function currentBlocker({ blocker, writes }: DrainingPlan, limit: number | undefined): ConductorPlan['blocker'] {
   const isAboutLimit = blocker?.code === 'NO_FREE_SLOT' || blocker?.code === 'NODES_FAILED';
-  return writes.some(({ purpose }) => purpose === 'select') || (isAboutLimit && limit === undefined) ? undefined : blocker;
+  return writes.some(({ purpose }) => purpose === 'select' || purpose === 'cordon') || (isAboutLimit && limit === undefined)
+    ? undefined
+    : blocker;
 }
 
 function memberReport(member: PoolNode, isInPlace: boolean, context: ReasonContext, evidence: Evidence): NodeReport {

@@ -30,8 +30,16 @@ export function forecastConductor(
     const isDown = each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
     return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };
   });
-  const { pods, volumes, maxUnavailable } = view;
+  const { pods, maxUnavailable } = view;
   const stop = lastingStop(rollout);
-  const input = { ...startInput(rollout), nodes, pods, budgets: view.budgets.map(recovered), volumes, maxUnavailable, stop };
+  const input = {
+    ...startInput(rollout),
+    nodes,
+    pods,
+    budgets: view.budgets.map(recovered),
+    drains: rollout.disruptions.facts,
+    maxUnavailable,
+    stop,
+  };
   return simulate('forecastConductor', input, { ...assumptions, now });
 }

@@ -1,22 +1,26 @@
-import { requireTimestamp } from '@gardener-inplace/api';
+import { marks, requireTimestamp } from '@gardener-inplace/api';
+import { conductedSince } from '../../node/drain-note.js';
 import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
+import { factShapes } from '../../objects/shapes.js';
 import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import { requeueDelay } from '../../rollout/create.js';
 import { formatProgress, hasSoaked } from '../../rollout/record/progress.js';
 import type { Clock } from '../../rollout/record/stall.js';
 import type { Starts } from '../../rollout/types.js';
 import { closingWrites } from './closing.js';
-import { rolloutOfConductor } from './driver.js';
-import { isWaiting, type ObservedNode } from './observe.js';
+import { cordonWrite, drainStep, releaseWrites } from './drain.js';
+import { type Abilities, rolloutOfConductor } from './driver.js';
+import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { judgeConducted } from './reasons.js';
-import { conductorLease, type ConductorRecord } from './record.js';
+import type { ConductorRecord } from './record.js';
 import { hasPolicy, withSettings } from './running-policy.js';
 import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { courseOf, nodeStatuses, withEvidence } from './status.js';
-import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
+import type { ConductorPlan, ConductorSnapshot, DrainingPlan, DrainingSnapshot, DrainingWrite } from './types.js';
 import { type ConductorView, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
 
@@ -26,60 +30,88 @@ import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './write
  * that die between two writes, provided each reads the Lease before the nodes and stops at its first failed write. It is for owners of a
  * Shoot; a controller with access to Machines uses `planPool`.
  *
+ * With `evictions` in the snapshot, it drains each node first and selects it once it is empty. Without, it only selects, and
+ * machine-controller-manager drains the node and deletes what it cannot evict.
+ *
  * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
  * @example
  * const plan = planConductor({ pool: 'gpu', lease, nodes, pods, budgets }, { maxUnavailable: 2, canary: 1, soak: '1h' }, new Date());
  * for (const write of plan.writes) await send(write);
  */
-export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan {
-  const { plan, view } = decideConductor(snapshot, policy, requireTimestamp(time, 'planConductor: now'));
-  return { ...plan, nodes: withEvidence(view, plan.nodes) };
+export function planConductor(
+  snapshot: DrainingSnapshot & Required<Pick<DrainingSnapshot, 'evictions'>>,
+  policy: PoolPolicy,
+  time: string | Date,
+): DrainingPlan;
+export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan;
+export function planConductor(snapshot: DrainingSnapshot, policy: PoolPolicy, time: string | Date): DrainingPlan {
+  const abilities = { stages: snapshot?.isStagingDenied !== true, drains: snapshot?.evictions !== undefined };
+  if (abilities.drains && (!factShapes.evictions.fits(snapshot.evictions) || Symbol.iterator in snapshot.evictions!))
+    throw new TypeError('planConductor: "evictions" must be a plain object of eviction answers by pod UID.');
+  const { plan, view } = decideConductor(snapshot, policy, requireTimestamp(time, 'planConductor: now'), abilities);
+  const warned = !abilities.drains && view.nodes.some(isWaiting) && { warnings: [...(plan.warnings ?? []), selectsOnly] };
+  return { ...plan, ...warned, nodes: withEvidence(view, plan.nodes) };
 }
 
-/**
- * The plan, with no more about each node than its cause.
- *
- * @param stages false to leave out the wait for staging
- */
-export function decideConductor(snapshot: ConductorSnapshot, stated: PoolPolicy, now: string, stages = snapshot.isStagingDenied !== true) {
+const selectsOnly = {
+  code: 'SELECTS_ONLY',
+  detail:
+    'the conductor only selects nodes: it skips those with a closed disruption budget, and Gardener deletes pods that it cannot evict in time',
+  help: 'to drain first, a conductor needs the rights of its current manifests, and a caller of planConductor passes evictions',
+} as const;
+
+/** The plan, with no more about each node than its cause. */
+export function decideConductor(snapshot: DrainingSnapshot, stated: PoolPolicy, now: string, abilities: Abilities) {
   const view = viewConductor('planConductor', snapshot, stated, now);
   const { maxUnavailable, stored } = view;
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
   const policy = withRecorded(stated, stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined);
-  const rollout = rolloutOfConductor(view, snapshot, policy, now, stages);
+  const rollout = rolloutOfConductor(view, snapshot, policy, now, abilities);
+  const { canGiveBack: drains } = rollout.disruptions.facts;
   const gate = rollout.starts();
   const nodes = nodeStatuses(view, rollout);
   const course = courseOf(view, rollout, nodes);
   const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
-  const record = nextRecord(view, starting, gate, judged.clock, policy, now);
+  const record = nextRecord(view, starting, gate, judged.clock, policy, now, drains);
   const isChanged = record !== undefined && stored.ok && record !== stored.value;
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking ? gate.progress.canaries : [];
   const { open, close } = closingWrites(view, snapshot.pool, gate, now);
+  const leavers = view.otherNodes.filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner).map(observeNode);
+  const draining = (): readonly DrainingWrite[] => [
+    ...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)),
+    ...leavers.flatMap((seen) => releaseWrites(seen, view.owner)),
+  ];
   const rest = [
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
-    ...starting.map((seen) => labelWrite('select', seen)),
+    ...starting.map((seen) => (drains ? cordonWrite(seen, view.owner, now) : labelWrite('select', seen))),
     // A write to a waiting node would make its selection fail.
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
+    ...(stored.ok ? draining() : []),
   ];
-  // A slot is free only once its node is open. A second write to that node would conflict. Closing comes last, because it may be denied.
-  const isOpened = ({ purpose, object }: ConductorWrite): boolean =>
-    purpose !== 'record' && open.some((each) => each.object.name === object.name);
-  const others = [...open, ...rest.filter((write) => !isOpened(write))];
-  const requests = stored.ok ? stagingWrites(view.nodes, gate, [...others, ...close], conductorLease(snapshot.pool).name, now) : [];
+  // A slot is free only once its node is open. A second write to a node would conflict. Closing comes last, because it may be denied.
+  const patched = new Set<string | undefined>();
+  const others = [...open, ...rest].filter(
+    (write) => nodeOf(write) === undefined || (!patched.has(nodeOf(write)) && patched.add(nodeOf(write))),
+  );
+  const requests = stored.ok ? stagingWrites(view.nodes, gate, [...others, ...close], view.owner, now) : [];
   const wanted = [...others, ...requests, ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
-  const writes = wanted.filter(({ purpose, object }) => purpose === 'record' || !view.unwritable.has(object.name));
+  const writes = wanted.filter((write) => !view.unwritable.has(nodeOf(write) ?? ''));
   const unwritten = new Set([
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
     ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
   ]);
   const status = course.isHalted ? course : waitingFor([...unwritten], view, course);
   const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
+  const isDraining = view.nodes.some(({ node }) => conductedSince(node) !== undefined);
+  const nextEviction = isDraining ? Date.parse(now) + requeueDelay(rollout.cluster, true, now)! : NaN;
+  const rests = nodes.map(({ blocker }) => Date.parse(blocker?.until ?? ''));
+  const isHandingOver = drains && writes.some(({ purpose, object }) => purpose === 'select' && rollout.controlPlane()?.has(object.name));
   return {
     view,
     rollout,
@@ -92,12 +124,15 @@ export function decideConductor(snapshot: ConductorSnapshot, stated: PoolPolicy,
       nodes,
       maxUnavailable,
       record,
-      reliesOn: gate.reliesOn,
+      reliesOn: isHandingOver ? [...new Set([...gate.reliesOn, ...rollout.controlPlane()!.keys()])] : gate.reliesOn,
       ...(gate.calls.length > 0 && { calls: gate.calls }),
-      requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt], now),
-    } satisfies ConductorPlan,
+      requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt, nextEviction, ...rests], now),
+    } satisfies DrainingPlan,
   };
 }
+
+const nodeOf = ({ verb, purpose, object }: DrainingWrite): string | undefined =>
+  verb === 'patch' && purpose !== 'record' ? object.name : undefined;
 
 type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
 
@@ -120,11 +155,13 @@ function nextRecord(
   clock: Clock,
   policy: PoolPolicy,
   now: string,
+  drains: boolean,
 ): ConductorRecord | undefined {
   const { record, stored, maxUnavailable } = view;
   if (record === undefined || !stored.ok) return undefined;
-  const slots = [...record.slots.filter(({ node }) => !gate.start.includes(node)), ...starting.map((seen) => newSlot(seen, now))].map(
-    (slot) => (gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot),
+  const added = starting.map((seen) => ({ ...newSlot(seen, now), ...(drains && { isDraining: true }) }));
+  const slots = [...record.slots.filter(({ node }) => !gate.start.includes(node)), ...added].map((slot) =>
+    gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot,
   );
   const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
   const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
@@ -133,7 +170,7 @@ function nextRecord(
   const isDue = clock.isDue && (isRunning || hasPolicy(record, policy));
   if (!isDue && JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
   // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
-  return withSettings({ ...next, stall: clock.stall }, policy, maxUnavailable);
+  return withSettings({ ...next, stall: clock.stall, drainsFirst: drains || undefined }, policy, maxUnavailable);
 }
 
 function requeueAt(

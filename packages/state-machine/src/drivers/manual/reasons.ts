@@ -4,6 +4,7 @@ import { drainFacts, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
 import { readyMarkSince } from '../../node/decode.js';
+import { conductedSince } from '../../node/drain-note.js';
 import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
@@ -13,7 +14,7 @@ import { lazy, podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../rollout/gates/policy.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../rollout/record/set-aside.js';
-import { deadlineOf, updateReason, waitReason } from '../../rollout/status/reasons.js';
+import { deadlineOf, drainReason, updateReason, waitReason } from '../../rollout/status/reasons.js';
 import { judgePool } from '../../rollout/status/status.js';
 import { type Line, lineOf, lostLines, unwritableNodes } from '../../rollout/status/wait.js';
 import type { ConductorRollout } from './driver.js';
@@ -22,6 +23,8 @@ import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js
 
 export interface ReasonContext {
   readonly facts: () => DrainFacts;
+  /** What the conductor's own drain of a node waits for. */
+  readonly drainReasonOf: (node: string) => Blocker;
   /** Why the policy or the limit lets no node start. */
   readonly blocker: ConductorPlan['blocker'];
   /** How a conductor sees each node. */
@@ -64,7 +67,7 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
     case 'Selected':
       return blocked('SLOT', 'selected, and the drain starts next', { help: "if it does not, check the Shoot's status" });
     case 'Draining':
-      return drainingReason(member, context);
+      return conductedSince(member.node) === undefined ? drainingReason(member, context) : context.drainReasonOf(member.name);
     case 'Ready':
     case 'Updating':
     case 'Failed':
@@ -112,7 +115,7 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
   const hold = holdBlocker(node, now);
   if (hold !== undefined) return hold;
   const risk = isRolling ? undefined : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
-  if (risk !== undefined) return riskReason(risk, 'the next update will stall because ');
+  if (risk !== undefined) return riskReason(risk, 'the next update may stall because ');
   if (isOutdated(member))
     return blocked('START', 'outdated', { help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates' });
   return updatedAt === undefined ? blocked('IDLE', 'no in-place update is pending') : blocked('DONE', 'updated');
@@ -156,6 +159,11 @@ export function reasonContext(
   const isDone = nodes.every(({ state }) => state === 'done');
   return {
     facts: lazy(() => drainFacts(cluster as NodePool['cluster'], { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) })),
+    drainReasonOf: (node) =>
+      drainReason(
+        rollout,
+        rollout.nodes.find(({ name }) => name === node)!,
+      ),
     blocker,
     conducted: new Map(nodes.map((node) => [node.name, node])),
     unproven: new Set(isAboutHealth(blocker) && isDone ? rollout.starts().reliesOn : []),

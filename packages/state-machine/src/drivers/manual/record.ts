@@ -1,4 +1,5 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
+import { conductorPrefix } from '../../node/drain-note.js';
 import { parseJson } from '../../objects/helpers.js';
 import { amount, flag, list, moment, object, scalar, text } from '../../objects/shape.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -31,6 +32,10 @@ export interface ConductorSlot extends ConductedUpdate {
   readonly earlierSuccess?: string | undefined;
   /** The update started before the pool was changed again, so it does not count for the current rollout. */
   readonly isSuperseded?: boolean | undefined;
+  /** The conductor is draining the node, so no deadline runs yet. */
+  readonly isDraining?: boolean | undefined;
+  /** When that drain was first seen to be over. */
+  readonly drainedAt?: string | undefined;
   /** When a failed update was last retried. Restarts the deadline. */
   readonly retriedAt?: string | undefined;
   /** Set once the node has been overdue. It only moves forward, so that conductors with different timeouts or clocks agree. */
@@ -51,6 +56,8 @@ export interface ConductorRecord {
   readonly policy?: PoolPolicy | undefined;
   /** Why this version does not accept the stored policy. */
   readonly policyError?: string | undefined;
+  /** The conductor that wrote last drains nodes before it selects them. */
+  readonly drainsFirst?: boolean | undefined;
   readonly slots: readonly ConductorSlot[];
   /** Oldest first. At most 500: a long rollout keeps its first 100 and its latest updates. */
   readonly finished: readonly ConductedUpdate[];
@@ -80,7 +87,7 @@ const maxCharacters = 150_000;
  */
 export const conductorLease = (pool: string): { readonly namespace: string; readonly name: string } => ({
   namespace: 'kube-system',
-  name: `inplace-conductor-${pool}`,
+  name: conductorPrefix + pool,
 });
 
 const update = object(
@@ -98,6 +105,8 @@ const update = object(
     resourceVersion: text,
     earlierSuccess: text,
     isSuperseded: flag,
+    isDraining: flag,
+    drainedAt: moment,
     retriedAt: moment,
     deadline: moment,
   },
@@ -112,6 +121,7 @@ const recordShape = object(
     endedAt: moment,
     maxUnavailable: amount,
     canary: object({ nodes: amount, soakMilliseconds: amount }, ['nodes', 'soakMilliseconds']),
+    drainsFirst: flag,
     slots: list(update),
     finished: list(update),
     finishedCount: amount,

@@ -1,3 +1,4 @@
+import { conductedSince } from '../../node/drain-note.js';
 import { timestamp } from '../../objects/time.js';
 import { maxSlots } from '../../rollout/gates/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../../rollout/record/set-aside.js';
@@ -76,7 +77,9 @@ export const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): bo
   success !== undefined && success !== slot.earlierSuccess && slot.isSuperseded !== true;
 
 export const deadlineOf = (slot: ConductorSlot, deadlineMilliseconds: number): number =>
-  Math.max(Date.parse(slot.retriedAt ?? slot.startedAt) + deadlineMilliseconds, storedDeadline(slot));
+  slot.isDraining === true
+    ? Infinity
+    : Math.max(Date.parse(slot.retriedAt ?? slot.drainedAt ?? slot.startedAt) + deadlineMilliseconds, storedDeadline(slot));
 
 const storedDeadline = ({ deadline }: ConductorSlot): number => (deadline === undefined ? 0 : Date.parse(deadline));
 
@@ -84,7 +87,9 @@ const storedDeadline = ({ deadline }: ConductorSlot): number => (deadline === un
 export const failureOf = (slot: ConductorSlot | undefined, seen: ObservedNode): string | undefined =>
   seen.failure ?? (slot?.failure === overdue ? overdue : undefined);
 
-function withFailure(slot: ConductorSlot, seen: ObservedNode, { now, deadlineMilliseconds }: Settings): ConductorSlot {
+function withFailure(given: ConductorSlot, seen: ObservedNode, { now, deadlineMilliseconds }: Settings): ConductorSlot {
+  if (conductedSince(seen.node) !== undefined) return { ...given, isDraining: true, foreignRound: undefined };
+  const slot = given.isDraining === true ? { ...given, isDraining: undefined, drainedAt: now } : given;
   if (seen.failure !== undefined) {
     return { ...slot, failedAt: slot.failedAt ?? now, failure: seen.failure.slice(0, maxFailureLength), retriedAt: undefined };
   }

@@ -7,6 +7,7 @@ import { limitUsedUp } from '../../rollout/gates/limit.js';
 import { isAboutHealth } from '../../rollout/gates/policy.js';
 import { verdictBlocker } from '../../rollout/observe/tracks.js';
 import { evidenceOf, quoted } from '../../rollout/status/evidence.js';
+import { drainOf } from '../../rollout/steps/drain.js';
 import { asConducted, type ConductorRollout } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
@@ -19,7 +20,9 @@ export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): re
   const nodes = new Map(
     rollout.nodes.map((each) => {
       const obstacle = isWaiting(each) ? nodeBlocker(rollout, each) : undefined;
-      return [each.name, nodeStatus(view, each, firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)))];
+      const status = nodeStatus(view, each, firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)));
+      const stuck = drainOf(rollout, each)?.stuck[0];
+      return [each.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
     }),
   );
   for (const [name, { code, cause, isFailed }] of gate.verdicts) {
@@ -34,7 +37,13 @@ export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): re
     });
   }
   for (const name of closedNames(gate.progress, now)) nodes.set(name, { ...nodes.get(name)!, isAway: true });
-  for (const name of gate.start) nodes.set(name, { name, zone: nodes.get(name)?.zone, state: 'selected', isAway: true });
+  for (const name of gate.start)
+    nodes.set(name, {
+      name,
+      zone: nodes.get(name)?.zone,
+      state: rollout.disruptions.facts.canGiveBack ? 'draining' : 'selected',
+      isAway: true,
+    });
   return [...nodes.values()].sort(byName);
 }
 

@@ -1,4 +1,5 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../rollout/gates/calls/types.js';
@@ -18,7 +19,9 @@ export interface ConductorSnapshot {
    * drains use the same disruption budgets, and only one control plane node may be away.
    */
   readonly nodes: readonly Input<Node>[];
-  /** Pods of all nodes. May come from a cache, except those on the nodes that the plan `reliesOn`. */
+  /** The nodes that are not in `nodes`, which may take evicted pods. May come from a cache. Default: unknown. */
+  readonly otherNodes?: readonly Input<Node>[] | undefined;
+  /** Pods of all nodes, and those that wait for one. May come from a cache, except those on the nodes that the plan `reliesOn`. */
   readonly pods: readonly Input<Pod>[];
   /** May come from a cache. */
   readonly budgets: readonly Input<PodDisruptionBudget>[];
@@ -66,7 +69,7 @@ export interface ConductorNode {
   readonly state: 'waiting' | 'selected' | 'draining' | 'updating' | 'returning' | 'failed' | 'done';
   /** Whether the node counts against the limit. A waiting node does so while it is closed to new pods. */
   readonly isAway: boolean;
-  /** Why the node failed or takes no pods. */
+  /** Why the node failed or takes no pods, or what holds its drain up. */
   readonly detail?: string | undefined;
   /** Why a waiting node is skipped. */
   readonly blocker?: BlockerOfConductor | undefined;
@@ -74,9 +77,30 @@ export interface ConductorNode {
 
 /** Creates or merge-patches one object. A patch carries the `resourceVersion` that it was decided on. */
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
-  /** `close` and `open` set and remove the taint `marks.closed`. If `close` is denied, go on without it: the node then waits open. */
-  readonly purpose: 'record' | 'select' | 'remove-stray-selection' | 'autoscaler' | 'stage' | 'close' | 'open';
+  /**
+   * `close` and `open` set and remove the taint `marks.closed`. If `close` is denied, go on without it: the node then waits open. `cordon`
+   * begins a drain, `give-back` calls it off, and `note` changes only its annotations.
+   */
+  readonly purpose:
+    | 'record'
+    | 'select'
+    | 'remove-stray-selection'
+    | 'autoscaler'
+    | 'stage'
+    | 'close'
+    | 'open'
+    | 'cordon'
+    | 'give-back'
+    | 'note';
 };
+
+/** A write of a conductor that drains. A refused eviction is no failure: remember the answer, and go on. */
+export type DrainingWrite = ConductorWrite | (Extract<Write, { readonly verb: 'evict' | 'check-drained' }> & { readonly purpose: 'drain' });
+
+/** With the last eviction responses by pod UID, or `{}` while there are none, a conductor drains each node before it selects it. */
+export type DrainingSnapshot = ConductorSnapshot & { readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined };
+
+export type DrainingPlan = Omit<ConductorPlan, 'writes'> & { readonly writes: readonly DrainingWrite[] };
 
 /** What a conductor does next, and why. */
 export interface ConductorPlan {
@@ -98,7 +122,7 @@ export interface ConductorPlan {
   readonly reliesOn?: readonly string[];
   /** The checks and hooks to call once the record is stored. */
   readonly calls?: readonly Call[];
-  /** Nodes that fit no window. Absent if there are none. */
+  /** Nodes that fit no window, and that the conductor only selects. Absent if there is nothing to say. */
   readonly warnings?: readonly PoolWarning[];
   /** The limit, in nodes. */
   readonly maxUnavailable: number;

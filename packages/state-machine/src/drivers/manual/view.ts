@@ -2,18 +2,20 @@ import { marks, type Node, type Pod, type PodDisruptionBudget, requireOptions } 
 import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { readableMetadata } from '../../objects/read.js';
-import { requireValidPolicy } from '../../policy/check.js';
+import { refuseStayingPods, requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { limitOfPolicy } from '../../rollout/gates/limit.js';
 import { parseProgress } from '../../rollout/record/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/record/set-aside.js';
 import { isAway, type ObservedNode, observeNode } from './observe.js';
-import { type ConductorRecord, type ConductorSlot, readConductorRecord } from './record.js';
+import { conductorLease, type ConductorRecord, type ConductorSlot, readConductorRecord } from './record.js';
 import { isPending, syncRecord } from './slots.js';
 import type { ConductorSnapshot } from './types.js';
 
 /** A checked snapshot, with its record brought up to date. */
 export interface ConductorView {
+  /** The name under which the pool's conductors own their marks. */
+  readonly owner: string;
   /** The nodes of the pool, sorted by name. */
   readonly nodes: readonly ObservedNode[];
   readonly byName: ReadonlyMap<string, ObservedNode>;
@@ -39,6 +41,7 @@ export interface ConductorView {
 export function viewConductor(caller: string, snapshot: ConductorSnapshot, policy: PoolPolicy, now: string): ConductorView {
   requireOptions(caller, snapshot, ['pool', 'nodes', 'pods', 'budgets'], ['lease']);
   requireValidPolicy(caller, policy);
+  refuseStayingPods(policy);
   const { nodes: all, pods, budgets, volumes } = readNodeObjects(caller, snapshot);
   const otherNodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== snapshot.pool);
   const nodes = all.filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool).map(observeNode);
@@ -66,7 +69,18 @@ export function viewConductor(caller: string, snapshot: ConductorSnapshot, polic
     stalled: new Set(unused.filter((name) => unwritable.has(name))),
   };
   const objects = { pods, budgets, volumes, otherNodes };
-  return { nodes, byName, setAside, unwritable, stored, record, ...objects, ...limits, ...progressOfSlots };
+  return {
+    owner: conductorLease(snapshot.pool).name,
+    nodes,
+    byName,
+    setAside,
+    unwritable,
+    stored,
+    record,
+    ...objects,
+    ...limits,
+    ...progressOfSlots,
+  };
 }
 
 /** Whether the node counts against the limit by its marks or its slot. */

@@ -46,7 +46,7 @@ export function autoscalerWrite({ name, node }: ObservedNode, isSoaking: boolean
 export function stagingWrites(
   nodes: readonly ObservedNode[],
   { toStage = [] }: Starts,
-  earlier: readonly ConductorWrite[],
+  earlier: readonly Pick<ConductorWrite, 'object'>[],
   owner: string,
   now: string,
 ): readonly ConductorWrite[] {
@@ -68,6 +68,7 @@ export const nodeWrite = (
   purpose: ConductorWrite['purpose'],
   { name, node }: Pick<ObservedNode, 'name' | 'node'>,
   metadata: object,
+  spec?: object,
 ): ConductorWrite => ({
   purpose,
   store: 'target',
@@ -75,5 +76,5 @@ export const nodeWrite = (
   object: { name },
   verb: 'patch',
   type: 'merge',
-  body: { metadata: { ...precondition(node.metadata), ...metadata } },
+  body: { metadata: { ...precondition(node.metadata), ...metadata }, ...(spec && { spec }) },
 });

@@ -82,7 +82,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     .map((each) => withStanding({ slots, record }, overlay?.node(each) ?? each));
   const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
-  const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords };
+  const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords, otherNodes: snapshot.otherNodes && [] };
   const pool: Pool = {
     nodes,
     // Two pools may begin at the same time, but not with the same node.

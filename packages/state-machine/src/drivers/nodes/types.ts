@@ -23,7 +23,7 @@ export interface NodesSnapshot {
   readonly target: string;
   /** The `record` of the last plan. Undefined only before the first. */
   readonly record: string | undefined;
-  /** The other nodes of the cluster. Their drains use the same budgets, and a node that left the pool is given back. Default: none. */
+  /** The other nodes of the cluster. They may take pods, their drains share budgets, and one that left the pool is given back. */
   readonly otherNodes?: readonly Input<Node>[] | undefined;
   /** The last eviction responses, by pod UID. Without them, a refused eviction is repeated with every plan. */
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;

@@ -4,7 +4,6 @@ import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import { standingBlocker } from '../../drain/override.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
-import { helpFor } from '../gates/budgets.js';
 import type { ForecastInput } from './input.js';
 
 /** How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node is away. */
@@ -18,8 +17,8 @@ export interface BudgetModel {
 }
 
 /** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
-export function modelBudgets({ nodes, pods = [], budgets = [], volumes, rules: { policy } }: ForecastInput): BudgetModel {
-  const evictions = indexEvictions({ nodes: nodes.map(({ node }) => node), podsOn: indexPods(pods), budgets, volumes });
+export function modelBudgets({ nodes, pods = [], budgets = [], drains }: ForecastInput): BudgetModel {
+  const evictions = indexEvictions({ nodes: [], ...drains, podsOn: indexPods(pods), budgets });
   const byName = new Map(nodes.map((each) => [nameOf(each.node), each]));
   return {
     of: (node) => new Set(evictions.on(node).flatMap((eviction) => eviction.budgets.map(budgetName))),
@@ -27,8 +26,8 @@ export function modelBudgets({ nodes, pods = [], budgets = [], volumes, rules: {
       const { settings } = byName.get(node)!;
       for (const eviction of settings.isDrainForced === true ? [] : evictions.on(node)) {
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
-        const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: policy.drainDespiteImpossibleBudgets });
-        if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), { help: helpFor(settings, blocker) });
+        const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: drains?.override.budgets });
+        if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), blocker);
       }
       return undefined;
     },

@@ -1,5 +1,5 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import type { PersistentVolume } from '../../drain/local-volumes.js';
+import type { DisruptionFacts } from '../../drain/disruptions.js';
 import { isCordonOfMachineController } from '../../node/decode.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
@@ -9,6 +9,7 @@ import { day } from '../../objects/time.js';
 import { startInput } from '../gates/candidates.js';
 import { obstacleOf, poolBlocker } from '../gates/gates.js';
 import { minReadyWait } from '../gates/limit.js';
+import { setbackBlocker } from '../gates/setbacks.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
@@ -63,7 +64,8 @@ export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 
   readonly stop?: Blocker | undefined;
   /** A budget that is used up stays so. See `recovered`. */
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
-  readonly volumes?: readonly PersistentVolume[] | undefined;
+  /** What drains depend on beside pods and budgets. */
+  readonly drains?: DisruptionFacts;
   /** Milliseconds that the finished updates took. Default: as in `progress`. */
   readonly durations?: readonly number[] | undefined;
 }
@@ -94,7 +96,7 @@ export function forecastInput<N extends RolloutNode>(
     isNewRollout: isNewRollout ?? changing?.blocker.until !== undefined,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
     budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
-    volumes: cluster.volumes,
+    drains: rollout.disruptions.facts,
     durations: measuredDurations(rollout),
   };
 }
@@ -139,7 +141,8 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
 
 /** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
 export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const found = rollout.obstacleOf(each);
+  const setback = setbackBlocker(rollout, each);
+  const found = rollout.obstacleOf(each) ?? (setback?.until === undefined ? setback : undefined);
   const obstacle =
     found?.code === 'HELD' && found.until !== undefined && !isByPerson(each) ? obstacleOf({ ...rollout, now: found.until }, each) : found;
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;

@@ -5,6 +5,7 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { indexPods } from '../../drain/disruptions.js';
 import { mirrorAnnotation } from '../../drain/pods.js';
 import { decodeNode } from '../../node/decode.js';
+import { conductedSince } from '../../node/drain-note.js';
 import { holdBlocker } from '../../node/hold.js';
 import { holdsSlot } from '../../node/phase.js';
 import { whyBeingRemoved } from '../../node/taints.js';
@@ -49,7 +50,7 @@ export function controlPlaneOf(
 
   const found = new Map<string, ControlPlaneNode>([...tracked].map(([name, trouble]) => [name, { trouble }]));
   for (const [name, node] of byName) {
-    const { phase } = decodeNode(node);
+    const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
     const inUpdate = phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
     const trouble = inUpdate ?? troubleOfNode(node) ?? troubleOfPods(podsOn(name), expected) ?? tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;

@@ -1,15 +1,16 @@
 import type { Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isCritical } from '../../drain/critical-pods.js';
+import { longestGrace } from '../../drain/force.js';
 import { graceOf, usualGraceMilliseconds } from '../../drain/grace.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import { staysBecause } from '../../drain/pods.js';
 import { blocked } from '../../objects/blocker.js';
 import { lazy, listed, nameOf, podName } from '../../objects/helpers.js';
-import { minute, timeoutOf } from '../../objects/time.js';
-import { millisecondsOf } from '../../policy/policy.js';
+import { minute } from '../../objects/time.js';
+import { resolvePolicy } from '../../policy/policy.js';
 import { isAlwaysOpen, longestWindow, nextOpening, openSince, windowBlocker, windowTime } from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
-import { drainTimeoutOf } from '../observe/nodes.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy, StartContext, WindowWarning } from '../types.js';
 import { estimateOf } from './policy.js';
@@ -28,13 +29,13 @@ const spareMilliseconds = minute;
 export function graceOn({ rules: { policy }, podsOn, time }: Context, each: Subject): { time: number; pod: Pod } | undefined {
   if (isAlwaysOpen(policy)) return undefined;
   const timeFor = (pod: Pod): number => Math.min(graceOf(pod), (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time);
-  const slow = podsOn(nameOf(each.node))
+  const slow = selectedPods(podsOn(nameOf(each.node)), policy.drainPodSelector)
     .filter((pod) => timeFor(pod) > usualGraceMilliseconds && staysBecause(pod) === undefined)
     .sort((a, b) => timeFor(b) - timeFor(a));
   if (slow.length === 0) return undefined;
   // Critical pods begin to stop once the others are gone.
   const inTurn = [slow.find((pod) => !isCritical(pod)), slow.find(isCritical)].reduce((sum, pod) => sum + (pod ? timeFor(pod) : 0), 0);
-  const timeout = timeoutOf(drainTimeoutOf(each), policy.drainTimeoutMilliseconds ?? millisecondsOf(policy, 'drainTimeout'));
+  const timeout = each.settings.isDrainForced === true ? 0 : longestGrace(resolvePolicy(policy), each.settings);
   return timeout > 0 ? { time: Math.min(inTurn, timeout), pod: slow[0]! } : undefined;
 }
 
@@ -134,7 +135,7 @@ export function windowWarnings(context: StartContext, progress: RolloutProgress)
     {
       code: 'FITS_NO_WINDOW',
       detail: `no window is long enough for ${listed(names, 3)} (${graceText(graceOn(context, nodes[0])!.pod)}), so ${outcome}`,
-      help: 'widen the window, or lower the grace period or the drain timeout',
+      help: 'widen the window, or lower the grace period',
       nodes: names,
     },
   ];

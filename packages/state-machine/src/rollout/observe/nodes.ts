@@ -1,5 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { isRunOver, type NodeState } from '../../node/decode.js';
+import { conductedSince } from '../../node/drain-note.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
 import { isHealthyNode, startingTaint } from '../../node/taints.js';
@@ -32,9 +33,9 @@ export const isFitForRelease = (pool: Pick<Pool, 'record'>, each: NodeFacts): bo
 export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
   record?.progress?.tracked?.some((track) => track.name === name) === true;
 
-/** A forced drain gives its pods no time. */
-export const drainTimeoutOf = ({ settings }: Pick<NodeFacts, 'settings'>): string | undefined =>
-  settings.isDrainForced === true ? '0s' : settings.drainTimeout;
+/** When our drain of the node began. */
+export const drainStartOf = ({ selection, node, marks: found }: NodeFacts): string | undefined =>
+  selection === 'handed-over' ? conductedSince(node) : found.claim?.since;
 
 /** A node is back a little after its agent reports success. This bound keeps a controller's downtime out of the measured time. */
 const returnAllowance = 5 * minute;

@@ -1,14 +1,15 @@
 import { notesOf, risksOf } from '../../drain/check.js';
+import { longestGrace } from '../../drain/force.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain, staysBecause } from '../../drain/pods.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { taintWaitEnd } from '../../node/taints.js';
-import { advice, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
+import { advice, because, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
-import { isoTime, timeoutOf } from '../../objects/time.js';
+import { isoTime } from '../../objects/time.js';
 import { nodeBlocker } from '../gates/candidates.js';
-import { quorumBlocker } from '../gates/control-plane.js';
 import { poolBlocker } from '../gates/gates.js';
 import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
@@ -16,10 +17,10 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
-import type { UpdateContext } from '../steps/driver.js';
+import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
 import type { RolloutContext, Starts } from '../types.js';
-import { doneReason, drainReason, updateReasonIn, waitReason } from './reasons.js';
+import { budgetReason, doneReason, drainReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
 import { unwritableNodes } from './wait.js';
 
 /** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
@@ -63,10 +64,8 @@ export function phaseReason(rollout: UpdateContext, each: RolloutNode, stop: Blo
   const wait = minReadyWait(rollout, each);
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
-  if (phase === 'Draining') {
-    const reason = drainReason(rollout, each);
-    return reason.code === 'READY' ? (quorumBlocker(rollout, each) ?? reason) : reason;
-  }
+  if (phase === 'Draining')
+    return isDrainedElsewhere(rollout, each) ? untilDrained(rollout, each, reasons.machineController) : drainReason(rollout, each);
   if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') return updateReasonIn(rollout, each);
   return phase === 'Succeeded' ? releaseReason(rollout, each) : waitingReason(rollout, each, stop && waitReason(stop));
 }
@@ -75,7 +74,12 @@ function waitingReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker 
   if (each.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
   if (each.phase === 'Idle' && each.isPaused) return reasons.paused;
   const skipped = nodeBlocker(rollout, each) ?? rollout.starts().skipped.get(each.name);
-  if (each.phase === 'Idle' && skipped === undefined) return blocked('START', 'becomes a candidate next');
+  if (each.phase === 'Idle' && skipped === undefined) {
+    const stall = budgetReason(rollout, each.name);
+    return stall
+      ? because('START', `becomes a candidate next, but its drain may stall on ${stall.cause}`, stall)
+      : blocked('START', 'becomes a candidate next');
+  }
   if (each.phase === 'Idle' && skipped !== undefined)
     return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
       help: skipped.help,
@@ -123,12 +127,13 @@ function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
 export function notesOn(
   { podsOn, policy, now }: RolloutContext,
   { name, marks: { claim }, isUpdated, settings }: RolloutNode,
+  isDrainedByManager = false,
 ): readonly string[] {
   if (isUpdated && claim === undefined) return [];
-  const pods = podsOn(name);
+  const pods = selectedPods(podsOn(name), policy.drainPodSelector);
   // The node's blocker covers budgets. Replicas and features cannot be judged from one pool.
   const risks = risksOf(podsToDrain(pods, claim?.since), {
-    drainTimeoutMilliseconds: timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds),
+    drainTimeoutMilliseconds: longestGrace(isDrainedByManager ? { ...policy, onDrainTimeout: 'force' } : policy, settings),
     now,
     budgetsOf: () => [],
     deadlockOf: () => undefined,

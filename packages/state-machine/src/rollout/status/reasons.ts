@@ -1,15 +1,15 @@
 import { causeOf } from '../../drain/budgets.js';
 import { lastingBlocker } from '../../drain/override.js';
-import { type DrainPlan, type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
+import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
 import { readyMarkSince } from '../../node/decode.js';
 import { holdBlocker } from '../../node/hold.js';
 import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
+import { quorumBlocker } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
-import { drainOf } from '../steps/drain.js';
-import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
+import { causeWithRoom, type Drain, drainOf } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 
 // What a node waits for at the steps that look the same under every orchestrator.
@@ -39,7 +39,7 @@ export function updateReason(
 export const updateReasonIn = ({ policy, now }: RolloutContext, each: RolloutNode): Blocker =>
   updateReason(each, timeoutOf(each.settings.updateTimeout, policy.updateTimeoutMilliseconds), now);
 
-/** A wait for a drain, with the drain's deadline unless it has an end of its own. */
+/** A wait for a machine controller's drain, with the drain's deadline unless it has an end of its own. */
 export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
   const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
   const until = blocker.until ?? deadlineOf(found.claim?.since ?? found.reasonSince, timeout, now);
@@ -54,34 +54,37 @@ export const waitReason = (blocker: Blocker): Blocker =>
   blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST' ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
 
 /** What a node waits for while we drain it. What does not move is named before what does. */
-export function drainReason(rollout: UpdateContext, each: RolloutNode): Blocker {
-  if (isDrainedElsewhere(rollout, each)) return untilDrained(rollout, each, reasons.machineController);
-  const plan = drainOf(rollout, each);
-  if (plan === undefined) return blocked('SLOT', 'its slot is recorded next');
+export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
+  const drain = drainOf(rollout, each);
+  if (drain === undefined) return blocked('SLOT', 'its slot is recorded next');
+  const { plan, deadline } = drain;
   if (plan.isUnreachable)
     return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
       help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
     });
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
-  if (plan.isDrained && each.target === undefined)
+  if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
     return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new template next');
-  return plan.isDrained ? reasons.drained : untilDrained(rollout, each, podsReason(rollout, each, plan));
+  if (plan.isDrained) return quorumBlocker(rollout, each) ?? reasons.drained;
+  const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
+  return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
 }
 
-function podsReason(rollout: RolloutContext, each: RolloutNode, plan: DrainPlan): Blocker {
-  const stuck = rollout.disruptions.blockedOn(each.name).find(({ pod }) => !isLeftForLast(plan, pod));
-  if (stuck !== undefined && plan.force === undefined) {
-    const { blocker } = stuck;
-    const end = plan.asksUntil === undefined ? 'the drain deadline' : `${plan.asksUntil}, when the node is given back`;
-    return blocked(blocker.code, `${causeOf(blocker)}; retried until ${end}`, { help: blocker.help, until: plan.asksUntil });
-  }
-  const refused = plan.waiting.find(({ answer }) => answer !== undefined && answer !== 'accepted');
+function podsReason(rollout: RolloutContext, each: RolloutNode, { plan, stuck, refusal }: Drain): Blocker {
+  const end = plan.asksUntil === undefined ? '' : `; without progress, the node is given back at ${plan.asksUntil}`;
+  const refused = plan.force === undefined ? refusal : undefined;
+  const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
+  const quote = refused && `pod ${refused.pod}: ${refused.detail}`;
+  if (blocker !== undefined)
+    return blocked(
+      blocker.code,
+      `${causeWithRoom(rollout, stuck[0]!)}${refused && refused.outcome !== 'blocked' ? `; ${quote}` : ''}${end}`,
+      blocker,
+    );
   if (refused !== undefined) {
-    const uid = rollout.podsOn(each.name).find((pod) => podName(pod) === refused.pod)?.metadata?.uid ?? '';
-    const retry = refused.answer === 'throttled' ? deadlineOf(own(rollout.cluster.evictions, uid)?.retryAt, 0, rollout.now) : undefined;
-    return blocked(own(refusals, refused.answer!) ?? refusals.error, `pod ${refused.pod}: ${refused.why}`, {
-      until: retry ?? plan.asksUntil,
-    });
+    // A webhook may answer with any status.
+    const code = /denied (the )?request/.test(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
+    return blocked(code, `${quote}${end}`);
   }
   if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
   const deleted = plan.end.length + plan.remove.length;
@@ -123,5 +126,5 @@ export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode)
   const stall = budgetReason(rollout, name);
   return stall === undefined
     ? blocked('DONE', 'up to date')
-    : because('DONE', `up to date, but its next drain will stall on ${stall.cause}`, stall);
+    : because('DONE', `up to date, but its next drain may stall on ${stall.cause}`, stall);
 }

@@ -93,6 +93,7 @@ export interface PoolWarning {
     | 'NODE_CLOSED'
     | 'NOTHING_STARTS'
     | 'POLICY_UNKNOWN'
+    | 'SELECTS_ONLY'
     | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;

@@ -1,95 +1,222 @@
-import type { Node } from '@gardener-inplace/api';
+// The drain of one node, for every kind of pool: ask every pod, keep asking while that gets somewhere, and delete only on request.
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { causeOf } from '../../drain/budgets.js';
-import { type BlockedPod, blockedPodOf } from '../../drain/disruptions.js';
-import type { Eviction } from '../../drain/evictions.js';
-import { drainLimits, evictionIntervalMilliseconds, forceReason, isUnreachable } from '../../drain/force.js';
+import { drainLimits, evictionIntervalMilliseconds, forceReason, hasDrainLimit, isUnreachable } from '../../drain/force.js';
 import { lastingBlocker } from '../../drain/override.js';
-import { type DrainPlan, type EvictionAnswer, type Hold, isLeftForLast, planDrain } from '../../drain/plan.js';
-import { isMoving } from '../../drain/pods.js';
+import { type DrainPlan, isLeftForLast, planDrain, whyLeaving } from '../../drain/plan.js';
+import { selectedPods } from '../../policy/pod-selector.js';
+import { podsToDrain } from '../../drain/pods.js';
 import { leftAttached, leftInUse } from '../../drain/volumes.js';
 import type { Attempt } from '../../node/attempt.js';
-import { findCondition, own, podName } from '../../objects/helpers.js';
-import { isoTime, isTimeoutStated, timeoutOf } from '../../objects/time.js';
+import { type DrainNote, drainNoteOf } from '../../node/drain-note.js';
+import { annotateNode } from '../../node/patch.js';
+import { countOf, findCondition, isTerminating, own, podName } from '../../objects/helpers.js';
+import { isoTime, minute, timeoutOf } from '../../objects/time.js';
+import type { Write } from '../../objects/write.js';
+import { closedSince } from '../../policy/windows.js';
+import { newSetback, type StuckPod, unplacedPod } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
+import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 
 /** The longest wait for volumes after a drain's deadline. A node that is down may never report that they are gone. */
-const detachMilliseconds = 2 * 60_000;
-/** How long a node stays cordoned for a budget that allows nothing, unless a drain timeout is stated. */
-const askMilliseconds = 15 * 60_000;
+const detachMilliseconds = 2 * minute;
+/** After so long without progress, critical pods pass a refused pod: it may be waiting for them. */
+const refusedMilliseconds = minute;
+/** The same for a pod that is being moved, or whose budget is recovering. */
+const recoveringMilliseconds = 30 * minute;
+/** A drain that is moving notes its progress this rarely. */
+const noteMilliseconds = 5 * minute;
 
-/** What to do next about the pods of a node. Undefined if it has no claim. */
-export function drainOf(
-  { cluster, podsOn, policy, now, isMeltdown, disruptions }: RolloutContext,
-  each: RolloutNode,
-): DrainPlan | undefined {
-  const {
-    name,
-    node,
-    settings,
-    marks: { claim, attempt },
-  } = each;
-  if (claim === undefined) return undefined;
-  const { evictions = {}, attachedNames = {} } = cluster;
-  const { since } = claim;
-  const pods = podsOn(name);
-  const timeoutMilliseconds = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
-  const isStated = policy.isDrainTimeoutStated === true || isTimeoutStated(settings.drainTimeout);
-  const waitsForVolumes = !(Date.parse(now) - Date.parse(since) > timeoutMilliseconds + detachMilliseconds);
-  const force = forceReason({ isRequested: settings.isDrainForced === true, node, since, now, timeoutMilliseconds, isMeltdown });
-  // A stated number of evictions means that the pod is to go after them.
-  const isLimitStated = isStated || settings.maxEvictRetries !== undefined;
-  const holds = (force === 'asked' ? [] : disruptions.on(name)).map((eviction) => {
-    const facts = { since, isLimitStated, isStanding: disruptions.standing(eviction) !== undefined };
-    return { eviction, hold: holdOf(eviction, facts) };
-  });
-  const plan = planDrain({
-    pods,
-    evictions,
-    force,
-    limits: drainLimits(force, timeoutMilliseconds, settings.maxEvictRetries),
-    now,
-    maximumParallel: policy.maximumParallelEvictions,
-    volumes: waitsForVolumes ? [...new Set([...leftAttached(node, pods, attachedNames), ...leftInUse(node, pods)])] : [],
-    time: { since, timeoutMilliseconds },
-    isForgetful: cluster.evictions === undefined,
-    held: new Map(holds.map(({ eviction, hold }) => [podName(eviction.pod), hold])),
-  });
-  // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
-  const isRepairable = plan.isDrained && wasLostDuring(node, attempt);
-  if (isUnreachable(node) && !isRepairable)
-    return { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true };
-  // Even the shortest timeout leaves time for one eviction.
-  const wait = Math.max(evictionIntervalMilliseconds, isStated ? timeoutMilliseconds : Math.min(askMilliseconds, timeoutMilliseconds));
-  const deadline = Date.parse(since) + timeoutMilliseconds;
-  const [first] = holds
-    .filter(({ eviction, hold }) => hold.isGuarded && !isLeftForLast(plan, eviction.pod))
-    .flatMap(({ eviction }) => stallOf(eviction, { since, wait, deadline, evictions }) ?? [])
-    .sort((a, b) => a.until - b.until);
-  if (first === undefined) return plan;
-  if (Date.parse(now) <= first.until) return { ...plan, asksUntil: isoTime(first.until) };
-  return { ...plan, evict: [], end: [], remove: [], givenUp: first.why };
-}
-
-interface Waiting {
-  /** Start of the drain, RFC 3339. */
-  readonly since: string;
-  /** How long evictions are retried against a budget that allows nothing, in milliseconds. */
-  readonly wait: number;
+export interface Drain {
+  readonly plan: DrainPlan;
+  /** The pods whose turn has come and that do not leave, the most telling first. */
+  readonly stuck: readonly StuckPod[];
+  /** The refusal to quote. */
+  readonly refusal: DrainNote['refusal'];
+  /** Whether a running pod must not be deleted. */
+  readonly isGuarded: boolean;
+  /** When the node is given back or forced unless something moves, in milliseconds. */
   readonly deadline: number;
-  readonly evictions: Readonly<Record<string, EvictionAnswer>>;
+  /** The writes of the node's note that go before and after the evictions. */
+  readonly before: readonly Write[];
+  readonly after: readonly Write[];
+  /** Set with the plan's `givenUp`. */
+  readonly setback?: ReturnType<typeof newSetback>;
 }
 
-/** Why a pod that must not be deleted does not leave, and when its node is given back for that. Undefined while it can leave. */
-function stallOf(eviction: Eviction, { since, wait, deadline, evictions }: Waiting): { why: string; until: number } | undefined {
-  const { pod } = eviction;
-  const blocked = blockedPodOf(eviction);
-  if (isMoving(pod)) return { why: `pod ${podName(pod)}: its own controller has not moved it in time`, until: deadline };
-  if (blocked !== undefined) return { why: causeOf(blocked.blocker), until: askedSince(blocked, since) + wait };
-  const answer = own(evictions, pod.metadata?.uid ?? '');
+/** Times are milliseconds. */
+function clockOf({ cluster, policy, rules, now }: RolloutContext, each: RolloutNode, since: string, remaining: readonly Pod[]) {
+  const [time, begun, note] = [Date.parse(now), Date.parse(since), drainNoteOf(each.node, since)];
+  const timeout = timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  // Even the shortest timeout leaves time for one eviction.
+  const patience = Math.max(timeout, evictionIntervalMilliseconds);
+  const windowEnd = (closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, begun) ?? Infinity) + patience;
+  const notedAt = Math.min(time, Date.parse(note.at ?? since));
+  // What leaves by force is no progress.
+  const isForced = policy.onDrainTimeout === 'force' && time > Math.min(notedAt + patience, windowEnd);
+  const steps = 2 * remaining.length - countOf(remaining, isTerminating);
+  const isAhead = !isForced && steps < (note.steps ?? Infinity);
+  const progressAt = isAhead && note.steps !== undefined ? time : notedAt;
+  const deadline = Math.min(progressAt + patience, windowEnd);
+  return { time, begun, note, timeout, windowEnd, notedAt, isForced, steps, isAhead, progressAt, deadline };
+}
+
+type Clock = ReturnType<typeof clockOf>;
+
+/** What to do next about the pods of a node. Undefined if we do not drain it. */
+export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | undefined {
+  const since = drainStartOf(each);
+  if (since === undefined) return undefined;
+  const { cluster, policy, now, isMeltdown, disruptions } = rollout;
+  const { name, node, settings } = each;
+  const all = rollout.podsOn(name);
+  const pods = selectedPods(all, disruptions.facts.podSelector);
+  const remaining = podsToDrain(pods, since);
+  const clock = clockOf(rollout, each, since, remaining);
+  const { time, begun, timeout, isForced } = clock;
+  const refusal = refusalAmong(rollout, remaining, clock.note);
+  const resisting = remaining.flatMap((pod) => stuckPodOf(rollout, name, pod, clock) ?? []);
+  const hasLimit = hasDrainLimit(policy, each.settings);
+  const deletable = isForced ? remaining : deletablePods(rollout, each, remaining, resisting);
+  const endsByForce = deletable.length > 0 || (hasLimit && remaining.length === 0);
+  const deadline = endsByForce ? begun + timeout : clock.deadline;
+  const force = forceReason({
+    isRequested: settings.isDrainForced === true,
+    node,
+    since,
+    now,
+    timeoutMilliseconds: endsByForce ? timeout : Infinity,
+    isMeltdown,
+  });
+  const held = remaining.filter((pod) => !deletable.includes(pod) || disruptions.on(name).some((eviction) => eviction.pod === pod));
+  const idle = time - clock.progressAt;
+  const asksAll = idle >= Math.min(recoveringMilliseconds, Math.max(timeout / 2, evictionIntervalMilliseconds));
+  const isPassed = ({ pod, eviction }: StuckPod): boolean =>
+    !isTerminating(pod) && (asksAll || (idle >= refusedMilliseconds && !whyLeaving(pod) && eviction?.blocker?.code !== 'BUDGET_USED_UP'));
+  const volumes = [...new Set([...leftAttached(node, all, cluster.attachedNames ?? {}), ...leftInUse(node, all)])];
+  const planned = planDrain(
+    {
+      pods,
+      evictions: cluster.evictions ?? {},
+      force,
+      limits: drainLimits(force, timeout, settings.maxEvictRetries),
+      now,
+      maximumParallel: policy.maximumParallelEvictions,
+      volumes: time > (isForced ? clock.deadline : deadline) + detachMilliseconds ? [] : volumes,
+      time: { since, timeoutMilliseconds: timeout },
+      isForgetful: cluster.evictions === undefined,
+      held: new Map(held.map((pod) => [podName(pod), { isGuarded: !deletable.includes(pod), isAskedFirst: false }])),
+    },
+    { passed: resisting.filter(isPassed).map(({ pod }) => pod), asksAll },
+  );
+  const plan = force === 'deadline' && !hasLimit && (isForced || time < clock.deadline) ? withGrace(planned) : planned;
+  const asked = remaining.filter((pod) => !isLeftForLast(plan, pod));
+  const stuck = resisting.filter(({ pod }) => asked.includes(pod)).sort((a, b) => Number(!a.eviction) - Number(!b.eviction));
+  const isUnlimited = force !== undefined && force !== 'deadline';
+  const isGuarded = !isUnlimited && remaining.some((pod) => !deletable.includes(pod) && !isTerminating(pod));
+  const drain = {
+    plan,
+    stuck,
+    refusal,
+    isGuarded,
+    deadline: policy.onDrainTimeout === 'wait' ? Infinity : deadline,
+    before: [],
+    after: [],
+  };
+
+  // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
+  if (isUnreachable(node) && !(plan.isDrained && wasLostDuring(node, each.marks.attempt)))
+    return {
+      ...drain,
+      plan: { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true },
+    };
+  if (isUnlimited) return drain;
+  const standsStill = stuck.length > 0 && stuck.length === asked.length;
+  const givesBack = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !endsByForce;
+  if (givesBack && time > deadline && (standsStill || time > clock.windowEnd)) {
+    const blamed = time > clock.windowEnd ? undefined : (stuck.find((one) => unplacedPod(rollout, one)) ?? stuck[0]);
+    const givenUp = blamed === undefined ? 'the drain has outlasted its window' : causeWithRoom(rollout, blamed);
+    return { ...drain, plan: { ...plan, isDrained: false, evict: [], givenUp }, setback: newSetback(rollout, each, givenUp, blamed) };
+  }
+  const isSlow = !hasLimit && time - clock.notedAt >= Math.min(noteMilliseconds, timeout / 4);
+  const progress = clock.isAhead && (standsStill || isSlow) ? { steps: clock.steps, at: now } : {};
+  const writes = plan.isDrained ? {} : noteWrites(rollout, each, clock.note, { since, ...progress, refusal });
+  return { ...drain, ...writes, plan: givesBack && stuck.length > 0 ? { ...plan, asksUntil: isoTime(deadline) } : plan };
+}
+
+/** Pods that nothing could delete ahead of the deadline get their grace period after it. */
+const withGrace = ({ end, remove, ...plan }: DrainPlan): DrainPlan => ({
+  ...plan,
+  end: [...end, ...remove.filter((pod) => !isTerminating(pod))],
+  remove: remove.filter(isTerminating),
+});
+
+export function causeWithRoom(rollout: RolloutContext, stuck: StuckPod): string {
+  const unplaced = unplacedPod(rollout, stuck);
+  return unplaced === undefined ? stuck.cause : `${stuck.cause}, and no node has room for pod ${unplaced}`;
+}
+
+/** Undefined while the pod has a chance: it is within its grace period, or has not been refused lately. */
+function stuckPodOf({ disruptions, cluster }: RolloutContext, node: string, pod: Pod, clock: Clock): StuckPod | undefined {
+  const { time, deadline, note } = clock;
+  const stuck = (why: string): StuckPod => ({ pod, cause: `pod ${podName(pod)}: ${why}` });
+  const eviction = disruptions.on(node).find((each) => each.pod === pod);
+  if (eviction?.blocker !== undefined) return { pod, cause: causeOf(eviction.blocker), eviction };
+  const answer = isTerminating(pod) ? undefined : own(cluster.evictions, pod.metadata?.uid ?? '');
+  const isFresh = Date.parse(answer?.retryAt ?? '') > Math.min(deadline, time) - minute;
   // A refusal by a budget that is open again is out of date.
-  if (answer === undefined || answer.outcome === 'blocked') return undefined;
-  return { why: `pod ${podName(pod)}: ${answer.detail}`, until: deadline + wait };
+  const isLifted = answer?.outcome === 'blocked' && eviction !== undefined && Date.parse(answer.retryAt) <= Math.min(deadline, time);
+  if (answer !== undefined && isFresh && !isLifted && (answer.outcome !== 'accepted' || (answer.attempts ?? 0) > 2))
+    return stuck(quoteOf(answer));
+  if (time > deadline && Date.parse(pod.metadata?.creationTimestamp ?? '') > Date.parse(note.at ?? ''))
+    return stuck('it came back despite the cordon');
+  const leaving = whyLeaving(pod);
+  if (leaving !== undefined) return time <= Date.parse(pod.metadata?.deletionTimestamp ?? '') + minute ? undefined : stuck(leaving);
+  if (cluster.evictions !== undefined) return undefined;
+  if (note.refusal?.pod === podName(pod)) return stuck(note.refusal.detail);
+  return note.at !== undefined && time - clock.progressAt >= refusedMilliseconds ? stuck('it has not left') : undefined;
+}
+
+const quoteOf = ({ detail }: { readonly detail: string }): string => (detail.length > 400 ? `${detail.slice(0, 400)}...` : detail);
+
+/** The noted refusal for as long as it holds, so that one which is worded anew each time causes no writes. */
+function refusalAmong({ cluster }: RolloutContext, pods: readonly Pod[], { refusal: noted }: DrainNote): DrainNote['refusal'] {
+  const refusals = pods.flatMap((pod) => {
+    const answer = own(cluster.evictions, pod.metadata?.uid ?? '');
+    if (isTerminating(pod) || answer?.outcome === 'accepted') return [];
+    if (noted?.pod === podName(pod) && noted.outcome === (answer ?? noted).outcome) return noted;
+    return answer === undefined ? [] : { pod: podName(pod), outcome: answer.outcome, detail: quoteOf(answer) };
+  });
+  // Readers can see a budget for themselves.
+  const telling = refusals.some(({ outcome }) => outcome !== 'blocked')
+    ? refusals.filter(({ outcome }) => outcome !== 'blocked')
+    : refusals;
+  return telling.find((each) => each === noted) ?? telling[0];
+}
+
+/**
+ * What may be deleted at the timeout without `onDrainTimeout`. A stated limit overrides any refusal but that of a budget which can never
+ * allow the drain, and the override only those. Nothing is deleted beside a stuck pod that has to stay: the node will be given back.
+ */
+function deletablePods({ policy, disruptions }: RolloutContext, each: RolloutNode, pods: readonly Pod[], stuck: readonly StuckPod[]) {
+  const lasting = disruptions.on(each.name).filter(lastingBlocker);
+  if (policy.onDrainTimeout !== undefined || lasting.some(disruptions.standing)) return [];
+  const found = hasDrainLimit(policy, each.settings) ? pods : lasting.map(({ pod }) => pod);
+  return stuck.every(({ pod }) => found.includes(pod)) ? found : [];
+}
+
+function noteWrites({ disruptions, cluster }: RolloutContext, { name, node }: RolloutNode, stored: DrainNote, changes: DrainNote) {
+  const known = stored.deadlocks ?? [];
+  const deadlocks = [...new Set([...known, ...disruptions.on(name).flatMap(({ deadlock }) => deadlock?.budgets ?? [])])];
+  const isFirst = deadlocks.length > known.length;
+  const isNews =
+    changes.refusal !== undefined &&
+    changes.refusal !== stored.refusal &&
+    (stored.at !== undefined || changes.refusal.outcome !== 'blocked');
+  if (!(isFirst || isNews || changes.at !== undefined) || own(cluster.unwritable, name) !== undefined) return {};
+  const writes = [annotateNode(node, { [marks.drain]: JSON.stringify({ ...stored, ...changes, ...(isFirst && { deadlocks }) }) })];
+  return isFirst ? { before: writes } : { after: writes };
 }
 
 /** A node turns Unknown about a minute after its kubelet stops. The rest allows for clock skew. */
@@ -101,20 +228,3 @@ function wasLostDuring(node: Node, attempt: Attempt | undefined): boolean {
   const lostAt = findCondition(node, 'Ready')?.lastTransitionTime ?? '';
   return Date.parse(lostAt) <= Date.parse(attempt.ended) + noticeMilliseconds;
 }
-
-/**
- * A stated timeout overrides a budget that is merely used up. Only the policy overrides one that can never allow the drain. A budget that
- * is open at the deadline guards its pods too: deleting them could take more than it allows.
- */
-function holdOf(
-  eviction: Eviction,
-  facts: { readonly since: string; readonly isLimitStated: boolean; readonly isStanding: boolean },
-): Hold {
-  const { since, isLimitStated, isStanding } = facts;
-  if (lastingBlocker(eviction) !== undefined) return { isGuarded: isStanding, isAskedFirst: isStanding };
-  return { isGuarded: !isLimitStated, isAskedFirst: Date.parse(blockedPodOf(eviction)?.since ?? '') < Date.parse(since) };
-}
-
-/** Since when evictions of a pod have been refused, in milliseconds. A budget that opened in between restarts that. */
-const askedSince = ({ since }: BlockedPod, drainSince: string): number =>
-  Math.max(Date.parse(drainSince), Date.parse(since ?? drainSince) || 0);

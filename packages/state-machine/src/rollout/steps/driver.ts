@@ -1,5 +1,6 @@
 // What the steps of an update ask of a driver, and how they write to a node.
 import { isDrainedByMachineController } from '../../node/decode.js';
+import type { Obstacle } from '../../node/drain-note.js';
 import { encodeEffects, type TaintEffect } from '../../node/encode.js';
 import type { Claim } from '../../node/marks.js';
 import { nodePatch } from '../../node/patch.js';
@@ -55,7 +56,7 @@ export function markNode(
   { policy, now, id: pool }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
   { node, marks: found, selection }: Marked,
   effects: readonly (Effect | TaintEffect)[],
-  facts: { claim?: Claim; message?: string } = {},
+  facts: { claim?: Claim; message?: string; obstacle?: Obstacle | undefined } = {},
 ): readonly Write[] {
   const { vocabulary, owner } = policy;
   const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, pool, keepsSelection: selection === 'by-person', ...facts });

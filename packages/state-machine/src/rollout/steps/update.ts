@@ -1,7 +1,7 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { isRunOver, readyMarkSince } from '../../node/decode.js';
-import { claimTime, formatRefusal, refusalOf } from '../../node/history.js';
+import { claimTime } from '../../node/history.js';
 import { hasRetryRequest } from '../../node/marks.js';
 import { transitionFor } from '../../node/transitions.js';
 import { timeoutOf } from '../../objects/time.js';
@@ -21,17 +21,13 @@ export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
     return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
   });
 
-/**
- * Gives back the nodes whose pods cannot leave because of a disruption budget: a cordon for nothing only costs capacity, and a pod is not
- * killed because its budget is used up. The node is tried again after a pause that grows.
- */
+/** Gives back the nodes whose pods do not leave: a cordon for nothing only costs capacity. */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
-    const reason = drainOf(rollout, each)?.givenUp;
-    if (reason === undefined) return undefined;
-    const decision = transition(rollout, each, ['give-up', 'drain-given-up'], { message: formatRefusal(refusalOf(each.node), reason) });
-    return decision && { ...decision, why: `${reason}; ${decision.why}` };
+    const { plan, setback } = drainOf(rollout, each) ?? {};
+    const decision = setback && transition(rollout, each, ['give-up', 'drain-given-up'], setback);
+    return decision && { ...decision, why: `${plan?.givenUp}; ${decision.why}` };
   });
 
 export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
@@ -48,17 +44,17 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   if (isDrainedElsewhere(rollout, each)) return undefined;
   if (rollout.driver.appliedConfiguration?.(each) === 'wanted') return finishAtOnce(rollout, each);
   if (!found.cordoned) return undefined;
-  const plan = drainOf(rollout, each)!;
+  const { plan, before, after } = drainOf(rollout, each)!;
   if (!plan.isDrained) {
     const { why, writes } = drainWrites(plan, rollout.now);
-    return decide('drain', `Node/${name}`, why, writes);
+    return decide('drain', `Node/${name}`, why, [...before, ...writes, ...after]);
   }
   // The template has changed, and the claim can follow only once the driver is ready for the new one.
   if (each.target === undefined) return undefined;
   if (quorumBlocker(rollout, each) !== undefined) return undefined;
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
   const decision = decide('mark-ready', `Node/${name}`, row.why, [
-    checkDrained(name, claim.since),
+    ...checkDrained(name, claim.since, rollout.policy.drainPodSelector),
     ...mirror(rollout, each, 'drained'),
     ...markNode(rollout, each, row.then),
   ])!;

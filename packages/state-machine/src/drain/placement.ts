@@ -1,0 +1,62 @@
+// Which nodes could take a pod. Free capacity and the rules between pods are left to the scheduler, so only a "no" is certain.
+import { type LabelSelector, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import { matches } from '@gardener-inplace/api/helpers';
+import { poolNodeOf } from '../node/pool-node.js';
+import { startingTaint } from '../node/taints.js';
+import { lazy, nameOf } from '../objects/helpers.js';
+import { cordonTaint, tolerates } from './pods.js';
+
+type Requirements = NonNullable<LabelSelector['matchExpressions']>;
+
+export interface NodeSelectorTerm {
+  readonly matchExpressions?: Requirements;
+  readonly matchFields?: Requirements;
+}
+
+export interface NodeSelector {
+  readonly nodeSelectorTerms?: readonly NodeSelectorTerm[];
+}
+
+interface WithAffinity {
+  readonly affinity?: { readonly nodeAffinity?: { readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector } };
+}
+
+export const requiredAffinity = ({ spec }: Pod): NodeSelector | undefined =>
+  (spec as WithAffinity | undefined)?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+
+function meets(requirement: Requirements[number], labels: Readonly<Record<string, string>> = {}): boolean {
+  const [operator, excess]: [string, number] = [requirement.operator, Number(labels[requirement.key]) - Number(requirement.values?.[0])];
+  return operator === 'Gt' ? excess > 0 : operator === 'Lt' ? excess < 0 : matches({ matchExpressions: [requirement] }, labels);
+}
+
+export const selects = ({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm, node: Node): boolean =>
+  matchExpressions.length + matchFields.length > 0 &&
+  matchExpressions.every((each) => meets(each, node.metadata?.labels)) &&
+  matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
+
+/** The taints that keep pods off, without those that end with a running update. */
+export function lastingTaints(node: Node): readonly Taint[] {
+  const { taints = [], unschedulable } = node.spec ?? {};
+  const hard = [...taints, ...(unschedulable ? [cordonTaint] : [])].filter(
+    ({ key, effect }) => effect !== 'PreferNoSchedule' && key !== marks.closed && key !== startingTaint(node),
+  );
+  const isUpdating = hard.length > 0 && ['updating', 'selected'].includes(poolNodeOf(node).away ?? '');
+  return isUpdating ? hard.filter(({ key }) => !key?.startsWith('node.kubernetes.io/')) : hard;
+}
+
+/** Returns a function that names the nodes which could take a pod. Replicas share one search. */
+export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly string[] {
+  const all = lazy(() => nodes().map((node) => ({ node, taints: lastingTaints(node) })));
+  const known = new Map<string, readonly string[]>();
+  return (pod) => {
+    const [{ nodeSelector: matchLabels = {}, tolerations = [] } = {}, terms] = [pod.spec, requiredAffinity(pod)?.nodeSelectorTerms];
+    const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean =>
+      matches({ matchLabels }, node.metadata?.labels ?? {}) &&
+      (terms?.some((term) => selects(term, node)) ?? true) &&
+      taints.every((taint) => tolerations.some((each) => tolerates(each, taint)));
+    const key = JSON.stringify([matchLabels, terms, tolerations]);
+    const hosts = known.get(key) ?? all().flatMap((each) => (fits(each) ? nameOf(each.node) : []));
+    known.set(key, hosts);
+    return hosts;
+  };
+}

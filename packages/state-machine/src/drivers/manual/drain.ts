@@ -1,0 +1,73 @@
+// The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes last: slot, cordon, evictions, label.
+import { marks } from '@gardener-inplace/api';
+import { selectedPods } from '../../policy/pod-selector.js';
+import { checkDrained, drainWrites } from '../../drain/writes.js';
+import { conductedSince, type DrainNote, drainNoteOf } from '../../node/drain-note.js';
+import { minute } from '../../objects/time.js';
+import type { Write } from '../../objects/write.js';
+import { quorumBlocker } from '../../rollout/gates/control-plane.js';
+import { requestGate } from '../../rollout/gates/gates.js';
+import { drainOf } from '../../rollout/steps/drain.js';
+import type { ConductedNode, ConductorRollout } from './driver.js';
+import type { ObservedNode } from './observe.js';
+import type { ConductorWrite, DrainingWrite } from './types.js';
+import type { ConductorView } from './view.js';
+import { nodeWrite } from './writes.js';
+
+export const cordonWrite = (seen: ObservedNode, owner: string, since: string): ConductorWrite =>
+  nodeWrite(
+    'cordon',
+    seen,
+    { annotations: { [marks.cordonOwner]: owner, [marks.drain]: JSON.stringify({ since }) } },
+    { unschedulable: true },
+  );
+
+const unmarked = { [marks.cordonOwner]: null, [marks.drain]: null };
+
+/** Takes back the conductor's cordon and its marks, unless the node has been handed over and its update is still running. */
+export function releaseWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
+  const { node, step, isCandidate, marks: found } = seen;
+  if (step !== undefined && conductedSince(node) === undefined) return [];
+  if (found.cordonOwner !== owner) return [];
+  const { reasonSince, lastUpdate } = drainNoteOf(node).handedOver ?? found;
+  // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's. Our earlier controllers do not.
+  const isOurs = found.cordoned && (reasonSince === found.reasonSince || lastUpdate !== found.lastUpdate);
+  const annotations = isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null };
+  return [isOurs ? nodeWrite('give-back', seen, { annotations }, { unschedulable: null }) : nodeWrite('note', seen, { annotations })];
+}
+
+/** The next writes for a node of the pool that does not start with this plan. */
+export function drainStep(view: ConductorView, rollout: ConductorRollout, each: ConductedNode): readonly DrainingWrite[] {
+  const { name, node, marks: found } = each;
+  const [{ now, cluster, disruptions }, since] = [rollout, conductedSince(node)];
+  if (found.cordonOwner === undefined && !each.isCandidate && node.metadata?.annotations?.[marks.drainRefused] !== undefined)
+    return [nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } })];
+  // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
+  const isUnwanted = since === undefined || requestGate(node, rollout) !== undefined || view.started.get(name)?.isSuperseded === true;
+  if (isUnwanted || found.cordonOwner !== view.owner) return releaseWrites(each, view.owner);
+  // Not at once, because a conductor that may evict could be at work, and would cordon it again.
+  if (cluster.evictions === undefined) return Date.parse(now) < Date.parse(since) + minute ? [] : releaseWrites(each, view.owner);
+
+  const { plan, setback, isGuarded, before, after } = drainOf(rollout, each)!;
+  if (setback !== undefined) {
+    const { message, obstacle } = setback;
+    const annotations = {
+      ...unmarked,
+      [marks.drainRefused]: `${now} ${message}`,
+      ...(obstacle && { [marks.drain]: JSON.stringify({ obstacle }) }),
+    };
+    return [nodeWrite('give-back', each, { annotations }, { unschedulable: null })];
+  }
+  const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
+  // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
+  const isForced = !isGuarded && plan.end.length + plan.remove.length > 0;
+  if (!(plan.isDrained || isForced) || each.isBeingRemoved || quorumBlocker(rollout, each) !== undefined) {
+    const { writes } = drainWrites({ ...plan, end: [], remove: [] }, now);
+    return [...having('note', before), ...having('drain', writes), ...having('note', after)];
+  }
+  const note: DrainNote = { handedOver: { reasonSince: found.reasonSince, lastUpdate: found.lastUpdate } };
+  const [pods, { podSelector }] = [rollout.podsOn(name), disruptions.facts];
+  const check = checkDrained(name, since, selectedPods(pods, podSelector).length < pods.length ? podSelector : undefined);
+  const annotations = { [marks.drain]: JSON.stringify(note), [marks.drainRefused]: null };
+  return [...having('drain', isForced ? [] : check), nodeWrite('select', each, { labels: { [marks.selected]: 'true' }, annotations })];
+}

@@ -1,0 +1,125 @@
+// What a drain that was given up teaches: which nodes to leave alone, and until when.
+import { marks, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
+import type { Eviction } from '../../drain/evictions.js';
+import { lastingTaints } from '../../drain/placement.js';
+import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
+import { drainNoteOf, type Obstacle, type Room } from '../../node/drain-note.js';
+import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { fnv32a } from '../../objects/hash.js';
+import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
+import { isoTime } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import { drainStartOf } from '../observe/nodes.js';
+import type { RolloutContext, Setback } from '../types.js';
+
+/** A pod that does not leave, with the disruption budget that refuses it, if any. */
+export interface StuckPod {
+  readonly pod: Pod;
+  readonly cause: string;
+  readonly eviction?: Eviction | undefined;
+}
+
+/** A pod of the stuck pod's budget that the scheduler has not placed. */
+export function unplacedPod({ cluster: { pods = [], otherPods = [] } }: RolloutContext, { eviction }: StuckPod): string | undefined {
+  if (eviction?.blocker?.code !== 'BUDGET_USED_UP') return undefined;
+  const unplaced = podsToDrain([...pods, ...otherPods].filter((pod) => !pod.spec?.nodeName && covers(eviction.budgets[0]!, pod)));
+  return unplaced[0] && podName(unplaced[0]);
+}
+
+/** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */
+export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: string, stuck: StuckPod | undefined) {
+  if (stuck === undefined) return { message: reason, obstacle: undefined };
+  const { pod, eviction } = stuck;
+  const [budget] = eviction?.budgets ?? [];
+  const wasClosed = Date.parse(exhaustedSince(budget ?? {}) ?? '') < Date.parse(drainStartOf(each)!) - clocksDifferByMilliseconds;
+  const isSelfMade = eviction?.blocker?.code === 'BUDGET_USED_UP' && !wasClosed;
+  const room = isSelfMade && unplacedPod(rollout, stuck) !== undefined ? roomAround(rollout, each.name, budget!) : undefined;
+  const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
+  const obstacle: Obstacle = { pod: podName(pod), ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }) };
+  // The rest grows with each attempt at the same obstacle, whichever node made it.
+  const earlier = rollout.setbacks().filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
+  const count = 1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
+  return { message: formatRefusal(count, reason), obstacle };
+}
+
+const keyOf = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
+
+function roomAround({ nodes, podsOn, disruptions: { facts } }: RolloutContext, name: string, budget: PodDisruptionBudget): Room {
+  const all = new Map([...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]));
+  const others = nodes.filter((each) => each.name !== name);
+  // A node is empty after its update.
+  const updated = countOf(others, ({ isUpdated }) => isUpdated);
+  const capacities = others.map(({ node }) => JSON.stringify(node.status?.allocatable ?? {})).sort();
+  return {
+    nodes: countOf(
+      [...all],
+      ([other, node]) => other !== name && !lastingTaints(node).some(({ key }) => key?.startsWith('node.kubernetes.io/')),
+    ),
+    pods: others.reduce((sum, each) => sum + podsToDrain(podsOn(each.name)).length, 0),
+    hash: fnv32a([budget.metadata?.generation, updated, ...capacities].join()),
+  };
+}
+
+/** How many pods of the node a budget covers, if that is more than it lets leave now. Without a name, any budget counts. */
+function excessOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
+  const found = [...disruptions.coveredOn(node)].find(
+    ([budget, pods]) => (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
+  );
+  return found && { budget: found[0], count: found[1].length };
+}
+
+/** Whether the drain of a node would end as that of the setback did. */
+function isBehind(rollout: RolloutContext, node: string, { name, obstacle }: Setback): boolean {
+  if (obstacle === undefined) return node === name && excessOn(rollout, node, undefined) !== undefined;
+  const { pod, budget, workload, isSelfMade } = obstacle;
+  if (budget === undefined)
+    return rollout.podsOn(node).some((each) => podName(each) === pod || (workload !== undefined && controllerOf(each)?.uid === workload));
+  if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget))) return true;
+  return isSelfMade === true && (excessOn(rollout, node, budget)?.count ?? 0) >= (excessOn(rollout, name, budget)?.count ?? Infinity);
+}
+
+/** A new node is worth a try at once. Pods come and go all the time, so the other changes count only after the rest. */
+function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
+  const { name, obstacle } = setback;
+  const budget = obstacle?.room && excessOn(rollout, name, obstacle.budget)?.budget;
+  if (obstacle?.room === undefined || budget === undefined) return false;
+  const [before, { nodes, pods, hash }] = [obstacle.room, roomAround(rollout, name, budget)];
+  // A new version of the workload may need less.
+  const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
+  return (
+    nodes > before.nodes || (Date.parse(rollout.now) >= restsUntil(setback) && (pods < before.pods || hash !== before.hash || isReplaced))
+  );
+}
+
+/** The latest first. */
+export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
+  rollout.nodes
+    .flatMap((each): Setback | [] => {
+      const refusal = each.state === 'waiting' ? refusalOf(each.node) : undefined;
+      return refusal === undefined ? [] : { ...refusal, name: each.name, obstacle: drainNoteOf(each.node).obstacle };
+    })
+    .filter((setback) => isBehind(rollout, setback.name, setback) && !hasMoreRoom(rollout, setback))
+    .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+
+/** Why a node is not tried, because its own drain or one like it was given up. */
+export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  // Neither of these gives a node back, so a person has changed the policy.
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.policy.onDrainTimeout === 'wait') return undefined;
+  const isOpen = (setback: Setback): boolean => setback.obstacle?.room !== undefined || Date.parse(rollout.now) < restsUntil(setback);
+  const found = rollout.setbacks().find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
+  if (found === undefined) return undefined;
+  const { name, at, reason, obstacle } = found;
+  const cause =
+    name === each.name ? `${reason}; given back at ${at}` : `it would meet the obstacle for which ${name} was given back (${reason})`;
+  if (obstacle?.room !== undefined)
+    return blocked('DRAIN_IMPOSSIBLE', cause, {
+      help: `add a node or make room; to try again anyway, remove the annotation ${marks.drainRefused} from ${name}`,
+    });
+  const until = isoTime(restsUntil(found));
+  return blocked('DRAIN_IMPOSSIBLE', cause, {
+    help: `check the pod's workload; the next try is when the obstacle has changed, or after ${until}`,
+    until,
+  });
+}
