@@ -500,7 +500,7 @@ spec:
                       type: boolean
                     drainDespiteImpossibleBudgets:
                       maxItems: 100
-                      description: "Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `false`, the controller tries the drain for a while, in case an operator lifts the budget, and then returns the node to service. Default: `false`."
+                      description: "Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin. Default: `false`."
                       x-kubernetes-preserve-unknown-fields: true
                       minLength: 1
                       maxLength: 0
@@ -528,6 +528,18 @@ spec:
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                    onDrainTimeout:
+                      enum:
+                        - give-back
+                        - wait
+                        - force
+                      description: "What happens at the drain timeout: the node returns to service without its update, the drain goes on, or the remaining pods are deleted whatever protects them. Default: `give-back`, but see `drainTimeout`."
+                      type: string
+                    drainPodSelector:
+                      description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's pools refuse it. Default: all."
+                      maxLength: 5000
+                      type: string
+                      pattern: ^.{1,}$
                     updateTimeout:
                       minimum: 0
                       maximum: 0
@@ -569,7 +581,7 @@ spec:
                       type: integer
                   x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
-                    - rule: "size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + (has(dyn(self).stopAfterFailures) ? 1 : 0)))) + ((((has(dyn(self).waitForPods) ? 1 : 0) + (has(dyn(self).podHoldTimeout) ? 1 : 0)) + ((has(dyn(self).compareWithBaseline) ? 1 : 0) + (has(dyn(self).recoveryTimeout) ? 1 : 0))) + (((has(dyn(self).mayChange) ? 1 : 0) + (has(dyn(self).checks) ? 1 : 0)) + ((has(dyn(self).hooks) ? 1 : 0) + ((has(dyn(self).order) ? 1 : 0) + (has(dyn(self).maxUnavailable) ? 1 : 0)))))) + (((((has(dyn(self).failureBudget) ? 1 : 0) + (has(dyn(self).manualMaximumParallel) ? 1 : 0)) + ((has(dyn(self).vocabulary) ? 1 : 0) + (has(dyn(self).owner) ? 1 : 0))) + (((has(dyn(self).skipForeignCordons) ? 1 : 0) + (has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0)) + ((has(dyn(self).taintAfterUpdate) ? 1 : 0) + (has(dyn(self).replaceUnhealthy) ? 1 : 0)))) + ((((has(dyn(self).waitMinReadySeconds) ? 1 : 0) + (has(dyn(self).drainTimeout) ? 1 : 0)) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))"
+                    - rule: "size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + ((has(dyn(self).stopAfterFailures) ? 1 : 0) + (has(dyn(self).waitForPods) ? 1 : 0))))) + ((((has(dyn(self).podHoldTimeout) ? 1 : 0) + (has(dyn(self).compareWithBaseline) ? 1 : 0)) + ((has(dyn(self).recoveryTimeout) ? 1 : 0) + (has(dyn(self).mayChange) ? 1 : 0))) + (((has(dyn(self).checks) ? 1 : 0) + (has(dyn(self).hooks) ? 1 : 0)) + ((has(dyn(self).order) ? 1 : 0) + ((has(dyn(self).maxUnavailable) ? 1 : 0) + (has(dyn(self).failureBudget) ? 1 : 0)))))) + (((((has(dyn(self).manualMaximumParallel) ? 1 : 0) + (has(dyn(self).vocabulary) ? 1 : 0)) + ((has(dyn(self).owner) ? 1 : 0) + (has(dyn(self).skipForeignCordons) ? 1 : 0))) + (((has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0) + (has(dyn(self).taintAfterUpdate) ? 1 : 0)) + ((has(dyn(self).replaceUnhealthy) ? 1 : 0) + ((has(dyn(self).waitMinReadySeconds) ? 1 : 0) + (has(dyn(self).drainTimeout) ? 1 : 0))))) + ((((has(dyn(self).onDrainTimeout) ? 1 : 0) + (has(dyn(self).drainPodSelector) ? 1 : 0)) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))"
                       message: has an unknown key; `kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys
               required:
                 - nodeSelector

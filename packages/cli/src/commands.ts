@@ -114,7 +114,7 @@ export const commands: readonly Command[] = [
     positionals: 'POOL',
     summary: 'update all nodes of a manual pool, a few at a time',
     about:
-      'Needs access to the nodes only. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, running updates finish, and the next call continues with the same policy. An InPlacePool needs no roll, because its controller selects the nodes.',
+      "Needs access to the Shoot's cluster only. It drains each node, and then selects it. No node starts while --max-unavailable nodes are away for any reason. After Ctrl-C, nodes that are being drained are given back, running updates finish, and the next call continues with the same policy. An InPlacePool needs no roll, because its controller selects the nodes.",
     flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
     example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
     exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only nodes that are held or set aside are left' },

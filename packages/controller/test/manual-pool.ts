@@ -95,5 +95,10 @@ export async function startManualPool(names: readonly string[]) {
     pool.selections.push(name);
     pool.onSelected(name);
   });
+  cluster.onWrite(({ after }) => {
+    // The kubelet's part of an eviction.
+    const { name = '', namespace, deletionTimestamp } = after?.metadata ?? {};
+    if (after?.kind === 'Pod' && deletionTimestamp) queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+  });
   return pool;
 }

@@ -70,6 +70,8 @@ export class Reporter {
     if (purpose === 'select' || purpose === 'cordon') {
       this.running.add(name);
       this.log(`node/${name} ${purpose === 'select' ? 'selected' : 'cordoned'}${suffix}`);
+      // A dry run ends with its first plan.
+      if (purpose === 'cordon' && suffix !== '') this.log(`node/${name} selected${suffix}`);
     } else if (purpose === 'give-back') {
       this.running.delete(name);
       this.log(`node/${name} uncordoned${suffix}`);

@@ -41,6 +41,11 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
     selections.push(name);
     shoot.onSelected(name);
   });
+  cluster.onWrite(({ after }) => {
+    // The kubelet's part of an eviction.
+    const { name = '', namespace, deletionTimestamp } = after?.metadata ?? {};
+    if (after?.kind === 'Pod' && deletionTimestamp) queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+  });
   return shoot;
 }
 

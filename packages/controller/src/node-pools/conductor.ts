@@ -36,7 +36,7 @@ export interface ConductorOptions {
   readonly allowCommands?: boolean | undefined;
   /** Returns what the nodes are updated to, which a conductor cannot see. It is asked before each hook. Default: hooks get no target. */
   readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
-  /** Whether to end with this plan. Default: never, so the pool is rolled whenever it has candidates. */
+  /** Whether to end with this plan, once its drains are over. Default: never, so the pool is rolled whenever it has candidates. */
   readonly isFinal?: ((plan: ConductorPlan) => boolean) | undefined;
   /** Applies one plan without storing, calling or retrying anything. `server` sends the writes as dry runs. Default: off. */
   readonly dryRun?: 'client' | 'server' | undefined;
@@ -90,10 +90,21 @@ export async function runConductor(options: ConductorOptions, signal: AbortSigna
     options.onPlan?.(plan, objectsOf);
   };
   try {
-    return await runNodePool(manualPool(options, unused), { ...options, onPlan }, signal);
+    return await runNodePool(manualPool(options, unused), { ...options, onPlan, isFinal: afterDrains(options) }, signal);
   } finally {
     await unused.withdraw();
   }
+}
+
+/** A caller that ends after each plan would otherwise cordon a node and give it back for ever. */
+function afterDrains({ isFinal }: ConductorOptions): (plan: ConductorPlan) => boolean {
+  let awaited: readonly string[] | undefined;
+  return (plan) => {
+    const isEnding = (node: string) => plan.writes.some(({ purpose, object }) => purpose === 'select' && object.name === node);
+    const draining = plan.record?.slots.flatMap(({ node, isDraining }) => (isDraining && !isEnding(node) ? node : [])) ?? [];
+    awaited = isFinal?.(plan) ? draining.filter((node) => awaited?.includes(node) ?? true) : undefined;
+    return awaited?.length === 0;
+  };
 }
 
 const kinds: Readonly<Record<ConductorWrite['purpose'], DecisionKind>> = {

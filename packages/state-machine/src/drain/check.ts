@@ -67,7 +67,8 @@ export function drainFacts(
   const podsByNode = groupBy(pods, nodeOf);
   const evictions = indexEvictions({
     nodes,
-    otherNodes: () => [],
+    // A single node may be all that the caller has saved of a cluster.
+    otherNodes: nodes.length > 1 ? () => [] : undefined,
     podSelector: policy?.drainPodSelector,
     podsOn: (name) => podsByNode.get(name) ?? [],
     budgets,

@@ -102,6 +102,7 @@ export interface UpdatesAround {
 
 export interface Setback extends Refusal {
   readonly name: string;
+  readonly member: RolloutNode;
   readonly obstacle: Obstacle | undefined;
 }
 

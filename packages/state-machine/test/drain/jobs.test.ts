@@ -43,6 +43,8 @@ describe.each<[string, (pod: Pod) => Pod]>([
   it.each<[readonly Pod[], string[]]>([
     [both('Job', 'etl'), ['Job etl on a,b']],
     [both('TFJob', 'tf'), ['TFJob tf on a,b']],
+    [both('VirtualMachineInstance', 'vm', { spec: { restartPolicy: 'Never' } }), []],
+    [both('InstanceManager', 'engine', { spec: { restartPolicy: 'Never' } }), []],
     [both('Workflow', 'build', { spec: { restartPolicy: 'Never' } }), ['Workflow build on a,b']],
     [both('RayCluster', 'ray'), ['RayCluster ray on a,b']],
     [[worker('a', 'Job', 'llm-0', jobSet), worker('c', 'Job', 'llm-1', jobSet)], ['JobSet llm on a,c']],

@@ -53,7 +53,7 @@ it.each(Object.entries(pods))('trimming a pod %s changes no plan of a rollout', 
 it('drops containers, other annotations, local volumes and other conditions', () => {
   const whole = pod('web', 'node-01', {
     ...annotated('checksum/config', 'abc'),
-    spec: { containers: [{ name: 'main', image: 'web' }], volumes: [{ name: 'tmp', emptyDir: {} }], tolerations: [{ key: 'gpu' }] },
+    spec: { containers: [{ name: 'main', image: 'web' }], volumes: [{ name: 'tmp', emptyDir: {} }] },
     status: { conditions: [{ type: 'Initialized', status: 'True' }, ready] },
   });
   expect(trimPod(whole)).toEqual({

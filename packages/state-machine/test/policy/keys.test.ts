@@ -45,7 +45,7 @@ describe('keys without effect', () => {
     [{ skipForeignCordons: false }, ['manual']],
     [{ taintAfterUpdate: true }, ['manual']],
     [{ maximumRejectedResults: 0 }, ['manual']],
-    [{ maximumParallelEvictions: 1 }, ['manual']],
+    [{ maximumParallelEvictions: 1 }, []],
     [{ replaceUnhealthy: true }, ['manual', 'nodes']],
     [{ waitMinReadySeconds: true }, ['manual', 'nodes']],
     [{ healthTimeout: '1h' }, ['manual', 'nodes']],
@@ -65,7 +65,11 @@ describe('keys without effect', () => {
     const nodes = [{ metadata: { name: 'a', labels: { 'worker.gardener.cloud/pool': 'gpu' } } }];
     const [pool] = nodePools({ nodes, pods: [], budgets: [] });
     expect(explainNodePool(pool!, { now: '2026-12-01T00:00:00Z', policy: { owner: 'me' } }).warnings).toEqual([
-      { code: 'KEY_IGNORED', detail: 'owner has no effect: the conductor cordons no nodes', help: 'remove it from the policy' },
+      {
+        code: 'KEY_IGNORED',
+        detail: 'owner has no effect: the conductor cordons under the name of its Lease',
+        help: 'remove it from the policy',
+      },
     ]);
   });
 

@@ -22,7 +22,18 @@ export class Controlled extends Rollout {
     const isHere = ({ spec }: Pod): boolean => nodes.some((node) => nameOf(node) === spec?.nodeName);
     const all = this.pods.map(library.trimPod);
     const [pods, otherPods] = [all.filter(isHere), all.filter((pod) => !isHere(pod))];
-    return { ...this.control, nodes, otherNodes, budgets, pods, otherPods, replicas, answers, blockers };
+    return {
+      ...this.control,
+      nodes,
+      otherNodes,
+      budgets,
+      pods,
+      otherPods,
+      replicas,
+      answers,
+      blockers,
+      ...(this.evictions && { evictions: this.evictions }),
+    };
   }
 
   calls(): readonly Call[] {
@@ -108,7 +119,7 @@ export class Conducted extends Rollout {
   }
 
   plan() {
-    return library.planConductor(this.snapshot(), this.policy, this.time());
+    return library.planConductor({ ...this.snapshot(), evictions: this.evictions }, this.policy, this.time());
   }
 
   calls(): readonly Call[] {
@@ -167,8 +178,10 @@ export class Conducted extends Rollout {
     return true;
   }
 
-  protected override isStarted({ metadata }: Node): boolean {
-    return metadata?.labels?.[marks.selected] !== undefined;
+  protected override isStarted({ metadata, spec }: Node): boolean {
+    return (
+      (metadata?.labels?.[marks.selected] ?? (spec?.unschedulable ? metadata?.annotations?.[marks.cordonOwner] : undefined)) !== undefined
+    );
   }
 
   protected override end(name: string, result: 'successful' | 'failed'): this {

@@ -34,10 +34,10 @@ export class Plain extends WithoutGardener {
   private readonly aside = new Map<string, SetAside>();
 
   snapshot(): NodesSnapshot {
-    const { pods, budgets, replicas, answers } = this;
+    const { pods, budgets, replicas, answers, evictions } = this;
     const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes] };
     const stored = { target: `v${this.version}`, record: this.stored, setAside: Object.fromEntries(this.aside) };
-    return { ...nodes, ...stored, pods, budgets, replicas, answers };
+    return { ...nodes, ...stored, pods, budgets, replicas, answers, evictions };
   }
 
   plan() {
@@ -74,10 +74,10 @@ export class InPlace extends WithoutGardener {
   };
 
   snapshot(): InPlacePoolSnapshot {
-    const { pods, budgets, replicas, answers } = this;
+    const { pods, budgets, replicas, answers, evictions } = this;
     const pool = { ...this.object, spec: { ...this.object.spec, target: `v${this.version}`, policy: this.policy } } as InPlacePool;
     const review = { errors: [], refusals: this.refusals() };
-    return { pool, pools: [pool], nodes: [...this.nodes, ...this.otherNodes], pods, budgets, replicas, answers, review };
+    return { pool, pools: [pool], nodes: [...this.nodes, ...this.otherNodes], pods, budgets, replicas, answers, evictions, review };
   }
 
   plan() {
@@ -128,7 +128,7 @@ export class InPlace extends WithoutGardener {
       if (revision === undefined || (last?.revision === revision && last.state === state && last.at > this.time(this.minute - 360)))
         continue;
       this.change(nameOf(node), {
-        metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: this.time() }) } },
+        metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: this.time(), agentLevel: 2 }) } },
       });
     }
   }

@@ -159,7 +159,7 @@ export const starts: readonly Story[] = [
     title: 'a node whose pod has no room in its disruption budget goes last, and the pod stays until there is room',
     steps: [
       [healthyReplicas(1), '2 3 1 → rolling: 1 BUDGET_USED_UP', { budget: '2 3 → waiting: 1 BUDGET_IN_USE' }],
-      [healthyReplicas(2), '→ done', { budget: '1 → done' }],
+      [inTurn(healthyReplicas(2), minutesPass(1)), '→ done', { budget: '1 → done' }],
     ],
   },
   {

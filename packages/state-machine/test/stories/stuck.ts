@@ -17,6 +17,8 @@ const flaps = (pool: Rollout) => {
   pool.change(first, gpus('8')).after(0);
 };
 
+const spareNode = (pool: Rollout) => (pool.otherNodes = [{ metadata: { name: 'spare' } }]);
+
 const podsOnFirst =
   (...apps: readonly string[]) =>
   (pool: Rollout) =>
@@ -99,11 +101,11 @@ export const stuck: readonly Story[] = [
     size: 1,
     steps: [
       [
-        inTurn(healthyReplicas(1), minutesPass(0), minutesPass(60)),
+        inTurn(healthyReplicas(1), minutesPass(0), minutesPass(121)),
         '1 → stopped by DRAIN_IMPOSSIBLE',
         { budget: '→ stopped by BUDGET_IN_USE' },
       ],
-      [inTurn(minutesPass(61), minutesPass(31)), '1 → stopped by DRAIN_IMPOSSIBLE', { budget: '→ stopped by BUDGET_IN_USE' }],
+      [inTurn(minutesPass(31), minutesPass(121)), '1 → stopped by DRAIN_IMPOSSIBLE', { budget: '→ stopped by BUDGET_IN_USE' }],
       [healthyReplicas(2), '1 → done'],
     ],
   },
@@ -130,13 +132,13 @@ export const stuck: readonly Story[] = [
   {
     title: 'a pod that leaves a draining node is progress, and a drain that stands still is not',
     size: 1,
-    policy: { drainTimeout: '10h' },
+    policy: { onDrainTimeout: 'wait' },
     notFor: 'budget',
     steps: [
-      [inTurn(healthyReplicas(1), podsOnFirst('web', 'api'), minutesPass(0), minutesPass(50)), '1 → rolling: 1 BUDGET_USED_UP'],
+      [inTurn(healthyReplicas(1), spareNode, podsOnFirst('web', 'api'), minutesPass(0), minutesPass(50)), '1 → rolling: 1 BUDGET_USED_UP'],
       [inTurn(podsOnFirst('web'), minutesPass(0), minutesPass(59)), '→ rolling: 1 BUDGET_USED_UP'],
       [minutesPass(1), '→ stopped by BUDGET_USED_UP'],
-      [healthyReplicas(2), '→ done'],
+      [inTurn(healthyReplicas(2), minutesPass(1)), '→ done'],
     ],
   },
 ];

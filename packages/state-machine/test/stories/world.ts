@@ -45,6 +45,10 @@ export abstract class Rollout {
   budgets: readonly PodDisruptionBudget[] = [];
   replicas: Readonly<Record<string, number>> = {};
   answers: Readonly<Record<string, CallAnswer>> = {};
+  /** Undefined if the program keeps no answers to evictions. */
+  evictions: Readonly<Record<string, library.EvictionAnswer>> | undefined;
+  /** Why the server refuses to evict a pod. By default every budget covers every pod. */
+  refusal = (_pod: string): string | undefined => (this.budgets.some(({ status }) => status?.disruptionsAllowed === 0) ? 'no' : undefined);
   isAfterGap = false;
   /** In a manual pool: whether a person selects the candidates. */
   isAttended = true;
@@ -208,13 +212,16 @@ export abstract class Rollout {
     let hasWritten = false;
     for (const writes of decisions)
       for (const write of writes) {
-        if (
-          (this.writesLeft -= 1) < 0 ||
-          !this.admits(write) ||
-          this.isRefused(write) ||
-          !(this.store(write) ?? server.perform(write, this.time()))
-        )
-          break;
+        const detail = write.verb === 'evict' ? this.refusal(write.object.name) : undefined;
+        if (detail !== undefined) {
+          this.evictions &&= {
+            ...this.evictions,
+            [write.object.name]: { outcome: 'blocked', detail, retryAt: this.time(this.minute + 1) },
+          };
+          hasWritten ||= this.evictions !== undefined;
+          continue;
+        }
+        if ((this.writesLeft -= 1) < 0 || !this.admits(write) || !(this.store(write) ?? server.perform(write, this.time()))) break;
         hasWritten ||= !write.verb.startsWith('check');
       }
     const { deployments, machineSets, machines, nodes, pods = [] } = server.snapshot();
@@ -264,11 +271,6 @@ export abstract class Rollout {
     if (!next.ok) throw new Error(next.error.detail);
     this.send(next.patches);
     return this;
-  }
-
-  /** Every budget here covers every pod. */
-  private isRefused({ verb }: Write): boolean {
-    return verb === 'evict' && this.budgets.some(({ status }) => status?.disruptionsAllowed === 0);
   }
 
   /** What `setAsideWrite` returned. */

@@ -9,10 +9,10 @@ type Size = Omit<ConductorConfiguration, 'name' | 'disturbances' | 'cap'>;
 
 export function conducted(size: Partial<Size>, ...disturbances: readonly Disturbance[]): ConductorConfiguration {
   const { conductors = 2, nodes = 2, maxUnavailable = 1, soak = false, canary = soak ? 1 : 0, faults = disturbances.length } = size;
-  const { unwritable = false } = size;
+  const { unwritable = false, drains = false } = size;
   const pool = `${nodes} nodes${unwritable ? ' that may be unwritable' : ''}, limit ${maxUnavailable}, canary ${canary}${soak ? ' with a soak' : ''}`;
-  const name = `${conductors === 1 ? '1 conductor' : `${conductors} conductors`}, ${pool}, at most ${faults} of ${disturbances.join('/')}`;
-  return { name, conductors, nodes, maxUnavailable, canary, soak, unwritable, faults, disturbances, cap: Infinity };
+  const name = `${conductors === 1 ? '1 conductor' : `${conductors} conductors`}${drains ? ' draining first' : ''}, ${pool}, at most ${faults} of ${disturbances.join('/')}`;
+  return { name, conductors, nodes, maxUnavailable, canary, soak, unwritable, drains, faults, disturbances, cap: Infinity };
 }
 
 /** The largest first. */
@@ -21,6 +21,19 @@ export const conductorConfigurations = (isDeep: boolean): readonly ConductorConf
   conducted({ faults: isDeep ? 4 : 3 }, 'crash', 'hold', 'window'),
   conducted({ faults: isDeep ? 3 : 2 }, 'crash', 'cordon', 'unlabel', 'failure', 'heartbeat', 'revert', 'change'),
   conducted({ nodes: 3, maxUnavailable: 2, canary: 1, faults: isDeep ? 3 : 2 }, 'crash', 'hold', 'failure'),
+  conducted(
+    { drains: true, faults: isDeep ? 2 : 1 },
+    'crash',
+    'hold',
+    'window',
+    'cordon',
+    'unlabel',
+    'failure',
+    'heartbeat',
+    'revert',
+    'change',
+  ),
+  conducted({ drains: true, conductors: 1, canary: 1, maxUnavailable: 2, faults: isDeep ? 3 : 2 }, 'crash', 'hold', 'cordon', 'failure'),
   conducted({ conductors: 1, soak: true, faults: isDeep ? 3 : 2 }, 'pod crash', 'outage', 'deletion', 'gap'),
   conducted({ conductors: 1, faults: isDeep ? 3 : 2 }, 'crash', 'deletion', 'outage'),
   conducted({ soak: true, faults: isDeep ? 2 : 1 }, 'crash', 'pod crash', 'deletion'),

@@ -37,17 +37,25 @@ export type Decide = (world: World, read: LeaseRead, memory: Memory) => Decided;
 
 /** Decides as `roll` does: with pods from the cache, then again with the live pods of the nodes that the plan relies on. */
 export function createDecider({ planConductor }: Subject, configuration: ConductorConfiguration): Decide {
-  const { maxUnavailable, canary, soak } = configuration;
+  const { maxUnavailable, canary, soak, drains } = configuration;
   const policy = { maxUnavailable, canary, ...(soak && { soak: '1h' }), ...(!hasDays(configuration) && { window }) };
   const decide: Decide = (world, read, { isAfterGap, unwritable: names }) => {
     const unwritable = Object.fromEntries(names.map((name) => [name, 'refused']));
     const snapshot = { pool: 'pool', lease: leaseObject(read), nodes: nodeObjects(world), budgets: [], isAfterGap, unwritable };
     const plan = (live: readonly string[]) =>
-      planConductor({ ...snapshot, pods: soak ? podObjects(world, live) : [] }, policy, timeOn(world.day, times[world.window]));
+      planConductor(
+        { ...snapshot, evictions: drains ? {} : undefined, pods: soak ? podObjects(world, live) : [] },
+        policy,
+        timeOn(world.day, times[world.window]),
+      );
     const cached = plan([]);
     const { writes, state, nodes } = world.nodes.some(({ isCacheStale }) => isCacheStale) ? plan(cached.reliesOn ?? []) : cached;
     const away = nodes.filter(({ isAway }) => isAway).map(({ name }) => name);
-    const sent = writesWithoutStall(writes, recordAnnotation, (record) => record === read.annotations?.[recordAnnotation]);
+    const sent = writesWithoutStall(
+      writes.filter((write) => write.purpose !== 'drain'),
+      recordAnnotation,
+      (record) => record === read.annotations?.[recordAnnotation],
+    );
     return { requests: sent.map((write) => requestOf(write, read)), isDone: state === 'done', away };
   };
   const known = new Map<string, Decided>();
@@ -63,8 +71,15 @@ const shown = ({ role: _role, hasSoaked: _soaked, seen: _seen, loss: _loss, isDu
 
 function requestOf({ body, resource, object, verb }: ConductorWrite, read: LeaseRead): Request {
   const { resourceVersion, labels, annotations } = (body as { readonly metadata: ObjectMeta }).metadata;
+  const { spec } = body as Node;
   if (resource.kind === 'Node')
-    return { object: object.name, version: resourceVersion, annotations, selects: labels && labels[marks.selected] !== null };
+    return {
+      object: object.name,
+      version: resourceVersion,
+      annotations,
+      selects: labels && labels[marks.selected] !== null,
+      cordons: spec && spec.unschedulable === true,
+    };
   // A creation succeeds only if the Lease is still missing, as it was when it was read.
   return { object: 'lease', version: verb === 'create' ? read.version : resourceVersion, annotations };
 }

@@ -21,14 +21,16 @@ import {
 type Change = Partial<ModelNode> | ((node: ModelNode, day: number) => Partial<ModelNode>);
 type NodeEvent = readonly [words: string, when: (node: ModelNode) => boolean | undefined, change: Change, disturbance?: Disturbance];
 
-const updated: Change = ({ successes }) => ({ stage: 'returning', isSelected: false, isCordoned: false, successes: successes + 1 });
+const uncordoned = { isCordoned: false, isCordonedByConductor: false };
+const updated: Change = ({ successes }) => ({ stage: 'returning', isSelected: false, ...uncordoned, successes: successes + 1 });
 
 const nodeEvents: readonly NodeEvent[] = [
   ['is drained', ({ stage, isSelected }) => stage === 'candidate' && isSelected, { stage: 'draining' }],
   ['is updated', ({ stage }) => stage === 'draining' || stage === 'failed', updated],
   ['takes pods again', ({ stage }) => stage === 'returning', { stage: 'done' }],
   ['is released', ({ isHeld }) => isHeld, { isHeld: false }],
-  ['is uncordoned', ({ isCordoned }) => isCordoned, { isCordoned: false }],
+  ['is uncordoned', (node) => node.isCordoned && !node.isCordonedByConductor, uncordoned],
+  ['loses the cordon of a conductor', (node) => node.isCordonedByConductor, uncordoned, 'unlabel'],
   ['is ready again', ({ isDown }) => isDown, (_, day) => ({ isDown: false, readyOn: day, seen: undefined })],
   ['is labelled as a candidate', ({ stage, isDue }) => stage === 'done' && isDue, { stage: 'candidate', isDue: false }],
   ['is held', ({ stage, isHeld }) => stage === 'candidate' && !isHeld, { isHeld: true }, 'hold'],

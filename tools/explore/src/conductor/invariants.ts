@@ -16,8 +16,8 @@ export function recordIn(lease: World['lease']): StoredRecord {
   return { ...(JSON.parse(progress) as object), ...moreProgress, isEnded: endedAt !== undefined };
 }
 
-const isInUpdate = ({ stage, isSelected = false }: ModelNode): boolean =>
-  isSelected || stage === 'draining' || stage === 'failed' || stage === 'returning';
+const isInUpdate = ({ stage, isSelected = false, isCordonedByConductor = false }: ModelNode): boolean =>
+  isSelected || isCordonedByConductor || stage === 'draining' || stage === 'failed' || stage === 'returning';
 
 /** Nothing is left to do on the node, and nothing that a conductor wrote is left on it. */
 export const isClean = (node: ModelNode): boolean => !isInUpdate(node) && node.stage !== 'candidate' && node.annotations === undefined;
@@ -48,7 +48,9 @@ export function noteRecord(world: World, { saw }: Request): World {
   return { ...world, nodes: world.nodes.map((node, index) => changed(node, note(node, index))) };
 }
 
-const chosenBy = ({ requests }: Decided): readonly string[] => requests.filter(({ selects }) => selects).map(({ object }) => object);
+/** A selection with annotations hands over a node that was chosen earlier. */
+const chosenBy = ({ requests }: Decided): readonly string[] =>
+  requests.filter(({ selects, cordons, annotations }) => cordons ?? (selects && !annotations)).map(({ object }) => object);
 
 /** A window that closes, or a cordon on another node, cannot stop a request that is on its way. They count when it is decided. */
 export function judgeDecision(world: World, decided: Decided, { maxUnavailable }: ConductorConfiguration): string | undefined {

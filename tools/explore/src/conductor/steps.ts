@@ -96,17 +96,26 @@ function decision(world: World, index: number, decide: Decide, memory: Memory, c
 }
 
 function arrive(world: World, request: Request, who: string, configuration: ConductorConfiguration): Step {
-  const { object, annotations, selects, role } = request;
+  const { object, annotations, selects, cordons, role } = request;
   if (object === 'lease') {
     const next = noteRecord({ ...world, lease: annotated(world.lease, annotations) ?? {} }, request);
     return { words: `${who} writes the Lease`, next: touch(next, 'lease') };
   }
   const index = world.nodes.findIndex((_, at) => nodeName(at) === object);
-  if (selects === undefined) {
-    const next = changeNode(world, index, { annotations: annotated(world.nodes[index]!.annotations, annotations) });
-    return { words: `${who} annotates ${object} for the autoscaler`, next };
+  const node = world.nodes[index]!;
+  const marked = { annotations: annotated(node.annotations, annotations) };
+  if (cordons !== undefined) {
+    const next = changeNode(world, index, { ...marked, isCordoned: cordons, isCordonedByConductor: cordons });
+    const isOwn = cordons ? !node.isCordoned : node.isCordonedByConductor && node.stage !== 'draining' && node.stage !== 'failed';
+    const problem = !isOwn
+      ? 'cordon: it is not for a conductor to change'
+      : cordons
+        ? judgeSelection(next, index, configuration)
+        : undefined;
+    return { words: `${who} ${cordons ? 'cordons' : 'uncordons'} ${object}`, next, problem };
   }
+  if (selects === undefined) return { words: `${who} annotates ${object}`, next: changeNode(world, index, marked) };
   if (!selects) return { words: `${who} unselects ${object}`, next: changeNode(world, index, { isSelected: false }) };
-  const next = changeNode(world, index, { isSelected: true, role, loss: undefined });
+  const next = changeNode(world, index, { ...marked, isSelected: true, role, loss: undefined });
   return { words: `${who} selects ${object}`, next, problem: judgeSelection(next, index, configuration) };
 }

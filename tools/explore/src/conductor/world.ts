@@ -9,6 +9,8 @@ export interface ConductorConfiguration {
   readonly soak: boolean;
   /** Whether writes to nodes may fail, and conductors may name nodes as unwritable. Neither counts as a disturbance. */
   readonly unwritable: boolean;
+  /** Whether conductors cordon a node first, and select it with a later plan. */
+  readonly drains: boolean;
   /** How many disturbances may happen in one run, and which. */
   readonly faults: number;
   readonly disturbances: readonly Disturbance[];
@@ -53,6 +55,7 @@ export interface ModelNode {
   readonly crashedOn?: number | undefined;
 
   // The rest is what the checker remembers. No conductor sees it.
+  readonly isCordonedByConductor?: boolean;
   /** Its part in the running rollout, if the pool soaks or loses nodes. */
   readonly role?: 'canary' | 'follower' | undefined;
   /** It has been updated and healthy for a whole soak. */
@@ -74,6 +77,8 @@ export interface Request {
   readonly annotations?: Readonly<Record<string, string | null>> | undefined;
   /** Sets or removes the label. */
   readonly selects?: boolean | undefined;
+  /** Sets or lifts the cordon. */
+  readonly cordons?: boolean | undefined;
   /** For the checker: the part that a node was chosen for. */
   readonly role?: ModelNode['role'];
   /** For the checker: the health of each updated node when a record was decided. */

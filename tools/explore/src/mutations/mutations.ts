@@ -190,8 +190,8 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'wait for evictions for ever',
     '9 progress',
-    'rollout/steps/drain.ts',
-    ['timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
+    'rollout/steps/drain-progress.ts',
+    ['timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
     { evictions: 'are always refused', deadlines: true },
   ),
   mutation('never give up on an agent', '9 progress', 'rollout/steps/update.ts', ['if (!isOver || ', 'if (true || '], {

@@ -1,5 +1,5 @@
 // When disruption budgets keep a drain from beginning. A closed budget alone does not: many operators open theirs only during the drain.
-import { causeOf, type DrainBlocker, exhaustedSince, isUnready, lastingRefusal } from '../../drain/budgets.js';
+import { causeOf, exhaustedSince, isUnready, lastingRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
@@ -15,11 +15,8 @@ export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Block
   if (each.settings.isDrainForced === true) return undefined;
   const waiting = futile(rollout, each) ?? setbackBlocker(rollout, each) ?? usedByUpdates(rollout, each);
   if (waiting !== undefined) return waiting;
-  const refusing = refusingBudget(rollout, each);
-  if (refusing !== undefined)
-    return rollout.mayTry()
-      ? undefined
-      : blocked('BUDGET_IN_USE', `${causeOf(refusing)}; the drain is tried when no other node can go`, refusing);
+  const last = goesLast(rollout, each);
+  if (last !== undefined) return rollout.mayTry() ? undefined : last;
   const short = rollout.disruptions.short(each.name);
   const why = 'does not allow all the pods that are tied to the node to leave now';
   return short && blocked('BUDGET_IN_USE', `pod ${short.pod}: its disruption budget ${short.budget} ${why}`);
@@ -91,12 +88,12 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
   };
 }
 
-/** A budget that refuses a pod of the node now, and is not simply overridden. */
-function refusingBudget({ disruptions, policy }: RolloutContext, { name, settings }: RolloutNode): DrainBlocker | undefined {
+/** Set if a budget refuses a pod of the node now, and is not simply overridden. */
+export function goesLast({ disruptions, policy }: RolloutContext, { name, settings }: RolloutNode): Blocker | undefined {
   for (const eviction of settings.isDrainForced === true ? [] : disruptions.on(name)) {
     const isTried = eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
     const found = isTried ? eviction.blocker : eviction.blocker && disruptions.standing(eviction);
-    if (found !== undefined) return found;
+    if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; the drain is tried when no other node can go`, found);
   }
   return undefined;
 }
@@ -115,7 +112,7 @@ export function fitting<N extends RolloutNode>(rollout: RolloutContext, nodes: r
   const reservations = rollout.disruptions.reservations();
   // Nodes that were given back go after all others, the longest rested first.
   const ranked = nodes.map((each) => {
-    const resists = refusingBudget(rollout, each) !== undefined;
+    const resists = goesLast(rollout, each) !== undefined;
     return { each, resists, rank: Date.parse(refusalOf(each.node)?.at ?? '') || Number(resists) };
   });
   const taken: N[] = [];

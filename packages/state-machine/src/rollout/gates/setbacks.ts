@@ -10,7 +10,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { fnv32a } from '../../objects/hash.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext, Setback } from '../types.js';
 
@@ -98,7 +98,7 @@ export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
   rollout.nodes
     .flatMap((each): Setback | [] => {
       const refusal = each.state === 'waiting' ? refusalOf(each.node) : undefined;
-      return refusal === undefined ? [] : { ...refusal, name: each.name, obstacle: drainNoteOf(each.node).obstacle };
+      return refusal === undefined ? [] : { ...refusal, name: each.name, member: each, obstacle: drainNoteOf(each.node).obstacle };
     })
     .filter((setback) => isBehind(rollout, setback.name, setback) && !hasMoreRoom(rollout, setback))
     .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
@@ -107,7 +107,11 @@ export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
 export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   // Neither of these gives a node back, so a person has changed the policy.
   if (rollout.policy.onDrainTimeout === 'force' || rollout.policy.onDrainTimeout === 'wait') return undefined;
-  const isOpen = (setback: Setback): boolean => setback.obstacle?.room !== undefined || Date.parse(rollout.now) < restsUntil(setback);
+  const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
+  // The first node is nearly empty already, so it takes the next turns too. After those, the budget may open for another node.
+  const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
+    obstacle?.budget !== undefined && count < 3 && !refusalOf(each.node) && !isByPerson(member) && !rollout.obstacleOf(member);
+  const isOpen = (setback: Setback): boolean => setback.obstacle?.room !== undefined || rests(setback) || keepsTurn(setback);
   const found = rollout.setbacks().find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
   if (found === undefined) return undefined;
   const { name, at, reason, obstacle } = found;
@@ -117,9 +121,9 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
     return blocked('DRAIN_IMPOSSIBLE', cause, {
       help: `add a node or make room; to try again anyway, remove the annotation ${marks.drainRefused} from ${name}`,
     });
+  if (!rests(found)) return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
   const until = isoTime(restsUntil(found));
-  return blocked('DRAIN_IMPOSSIBLE', cause, {
-    help: `check the pod's workload; the next try is when the obstacle has changed, or after ${until}`,
-    until,
-  });
+  const eviction = rollout.disruptions.on(each.name).find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
+  const help = eviction && (rollout.disruptions.standing(eviction) ?? eviction.blocker)?.help;
+  return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${until}`, { help, until });
 }

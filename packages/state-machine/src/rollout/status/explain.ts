@@ -5,10 +5,11 @@ import { podsToDrain, staysBecause } from '../../drain/pods.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { taintWaitEnd } from '../../node/taints.js';
-import { advice, because, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isoTime } from '../../objects/time.js';
+import { goesLast } from '../gates/budgets.js';
 import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
 import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
@@ -20,8 +21,8 @@ import { setAsideBlocker } from '../record/set-aside.js';
 import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
 import type { RolloutContext, Starts } from '../types.js';
-import { budgetReason, doneReason, drainReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
-import { unwritableNodes } from './wait.js';
+import { doneReason, drainReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
+import { isAboutNodes, unwritableNodes } from './wait.js';
 
 /** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
 export function selectionStop(rollout: RolloutContext): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
@@ -73,13 +74,10 @@ export function phaseReason(rollout: UpdateContext, each: RolloutNode, stop: Blo
 function waitingReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
   if (each.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
   if (each.phase === 'Idle' && each.isPaused) return reasons.paused;
-  const skipped = nodeBlocker(rollout, each) ?? rollout.starts().skipped.get(each.name);
-  if (each.phase === 'Idle' && skipped === undefined) {
-    const stall = budgetReason(rollout, each.name);
-    return stall
-      ? because('START', `becomes a candidate next, but its drain may stall on ${stall.cause}`, stall)
-      : blocked('START', 'becomes a candidate next');
-  }
+  const isPassedOver = each.phase === 'Idle' || (!isByPerson(each) && (stop === undefined || isAboutNodes(stop)));
+  const skipped =
+    nodeBlocker(rollout, each) ?? rollout.starts().skipped.get(each.name) ?? (isPassedOver ? goesLast(rollout, each) : undefined);
+  if (each.phase === 'Idle' && skipped === undefined) return blocked('START', 'becomes a candidate next');
   if (each.phase === 'Idle' && skipped !== undefined)
     return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
       help: skipped.help,

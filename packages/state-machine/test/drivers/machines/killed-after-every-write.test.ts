@@ -44,7 +44,9 @@ it('deletes a pod without setting its DisruptionTarget condition a second time',
     pod('b', 'node-01', { status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'DeletionByNodeDrain' }] } }),
     pod('c', 'node-01', { status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI' }] } }),
   ];
-  const writes = planPool({ ...pool.world.snapshot(), pods: pods.map(trimPod) }, {}, pool.now()).flatMap((decision) => decision.writes);
+  const writes = planPool({ ...pool.world.snapshot(), pods: pods.map(trimPod) }, { drainTimeout: '2h' }, pool.now()).flatMap(
+    (decision) => decision.writes,
+  );
   expect(writes.flatMap((write) => (write.verb === 'delete' ? [[write.object.name, write.condition?.type]] : []))).toEqual([
     ['a', 'DisruptionTarget'],
     ['b', undefined],

@@ -70,7 +70,7 @@ describe('since when a node is emptied', () => {
   const drainedSlowly = (): PoolDriver => {
     const start = poolBeforeUpdate({ nodes: 1 });
     const web = pod('web', 'node-01');
-    return drive({ ...start, pods: [web], evictions: { [web.metadata?.uid ?? '']: held.uid } });
+    return drive({ ...start, pods: [web], evictions: { [web.metadata?.uid ?? '']: held.uid } }, { drainTimeout: '2h' });
   };
 
   it.each(['yesterday', '{'])('%s can not be read: the record tells it again, and the deadline passes', (text) => {

@@ -15,7 +15,7 @@ describe('timeouts', () => {
   it('the drain deadline of a node without a status runs', () => {
     const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01')], evictions: blocked });
     start.settle();
-    const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) });
+    const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) }, { drainTimeout: '2h' });
     pool.settle();
     expect(planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01')?.force).toBeUndefined();
     pool.pass(121);

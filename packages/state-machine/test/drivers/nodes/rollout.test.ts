@@ -92,8 +92,8 @@ describe('disruption budgets', () => {
     const pool = guarded(1, { maxUnavailable: 1 });
     pool.isProtected = true;
     pool.settle().facts = { budgets: [budget(1, 0)] };
-    // Each node gets one turn to ask, in case the budget opens only for an eviction.
-    expect([pool.settle(121).away(), pool.settle(121).away()]).toEqual(['b', 'a']);
+    // The other node is behind the same budget.
+    expect([pool.settle(121).away(), pool.settle(30).away()]).toEqual(['', 'a']);
     expect([pool.evicted, pool.inPhase('Candidate')]).toEqual([[], ['b']]);
     Object.assign(pool, { isProtected: false, facts: { budgets: [budget(2, 1)] } });
     expect([[...pool.settle(31).finish()].sort(), pool.state()]).toEqual([['a', 'b'], 'complete']);
@@ -105,7 +105,7 @@ describe('disruption budgets', () => {
     const evictions = { 'web-a': { outcome: 'blocked', detail: 'not now', retryAt: '2026-12-01T12:00:07Z' } } as const;
     expect(pool.settle().plan().decisions).toMatchObject([{ kind: 'drain' }]);
     pool.facts = { ...pool.facts, evictions };
-    expect(pool.plan()).toMatchObject({ decisions: [], requeueAfter: 7000 });
+    expect(pool.settle().plan()).toMatchObject({ decisions: [], requeueAfter: 7000 });
   });
 });
 

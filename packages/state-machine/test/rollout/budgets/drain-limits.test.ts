@@ -8,8 +8,8 @@ import { begun, budget, member, volume } from './workloads.js';
 const [minute, hour] = [60, 3600];
 const usedUp = [budget({ most: 1, missing: 1 })];
 const open = [budget({ most: 1 })];
-const refused = (attempts: number, outcome: EvictionAnswer['outcome'] = 'blocked') => ({
-  evictions: { 'store-0': { outcome, retryAt: begun, detail: 'no', attempts } },
+const refused = (attempts: number, outcome: EvictionAnswer['outcome'] = 'blocked', retryAt = begun) => ({
+  evictions: { 'store-0': { outcome, retryAt, detail: 'no', attempts } },
 });
 
 interface Drain extends Partial<PoolSnapshot> {
@@ -72,19 +72,26 @@ describe('with default settings, no pod is deleted against its budget', () => {
     ['after refusals in earlier drains', 0, { budgets: open, ...refused(400) }, 'evicted'],
     ['just before the deadline, while the budget is open', 2 * hour - 10, { budgets: open, ...refused(300) }, 'evicted'],
     ['after the deadline, while the budget is open', 3 * hour, { budgets: open, ...refused(400) }, 'evicted'],
-    ['if evictions keep failing', 3 * hour, { budgets: open, ...refused(0, 'forbidden') }, 'given back'],
-    ['while its own controller moves it', hour, { pods: [moving] }, 'waits'],
+    ['if evictions keep failing', 3 * hour, { budgets: open, ...refused(0, 'forbidden', '2026-11-30T15:00:10Z') }, 'given back'],
+    ['while its own controller moves it', 20 * minute, { pods: [moving] }, 'waits'],
+    ['if that may have failed', hour, { pods: [moving] }, 'evicted'],
     ['if that takes too long', 3 * hour, { pods: [moving] }, 'given back'],
   ])('%s', (_, seconds, facts, step) => expect(stepAfter(seconds, facts)).toBe(step));
 });
 
 describe('at the deadline, under an override, the last pod that is tied to the node', () => {
   it.each([
-    ['is deleted if the budget is used up by its sibling on the node', 'data-store-1', 'deleted'],
-    ['stays if the budget is used up by something else', 'data-cache-1', 'given back'],
-  ])('%s', (_, vacated, step) => {
-    const volumes = [volume('data-store-0'), volume(vacated)];
-    expect(stepAfter(3 * hour, { policy: { drainDespiteImpossibleBudgets: true }, volumes, ...refused(400) })).toBe(step);
+    ['is deleted if its sibling on the node has used the budget up', [member(0), member(1)], 1],
+    ['stays if something else has', [member(0)], 0],
+  ])('%s', (_, pods, deleted) => {
+    const [policy, volumes] = [{ drainDespiteImpossibleBudgets: true }, [volume('data-store-0'), volume('data-store-1')]];
+    const evictions = refused(1, 'blocked', '2099-01-01T00:00:00Z');
+    const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods, budgets: open, volumes, ...evictions }, policy);
+    start.settle();
+    const pool = drive({ ...start.world.snapshot(), budgets: usedUp }, policy);
+    pool.pass(180);
+    pool.settle();
+    expect(pool.writes.filter(({ verb }) => verb === 'delete')).toHaveLength(deleted);
   });
 });
 

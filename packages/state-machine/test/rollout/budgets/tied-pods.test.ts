@@ -8,7 +8,7 @@ import { begun, budget, member, planners, volume, type Workloads } from './workl
 
 const volumesOn = (values?: string[], key?: string) => [0, 1].map((index) => volume(`data-store-${index}`, values, key));
 const tied: Workloads = { pods: [member(0), member(1)], budgets: [budget({ most: 1 })], volumes: volumesOn() };
-const cause = 'its disruption budget lets 1 of its pods be away, but 2 are tied to the node by their volumes (db/store)';
+const cause = 'its disruption budget lets 1 of its pods be away, but more can run on no other node (db/store)';
 
 const cases: readonly (readonly [string, Partial<Workloads>, boolean])[] = [
   ['two local disks under a budget of one', {}, false],
@@ -89,10 +89,10 @@ it('the volumes reach every kind of pool', () => {
   ]);
 });
 
-it('in a manual pool, the controller tries a node that a person has selected', () => {
+it('in a manual pool, a selection does not begin a drain that cannot end', () => {
   const pool = drive({ ...poolBeforeUpdate({ nodes: 1, orchestrationType: 'Manual' }), ...tied });
   pool.settle();
   pool.patchNode('node-01', { metadata: { labels: { [marks.selected]: 'true' } } });
   pool.settle();
-  expect(pool.cordoned()).toEqual(['node-01']);
+  expect(pool.cordoned()).toEqual([]);
 });

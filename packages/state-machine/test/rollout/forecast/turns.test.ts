@@ -100,7 +100,7 @@ it('a node whose ready mark is in the other vocabulary is updated', () => {
   expect([outcomes(planRollout(...given)), outcomes(replay(...given))]).toEqual([expected, expected]);
 });
 
-it('a budget that never allows a drain names the label that forces it', () => {
+it('a budget that never allows a drain is named, without advice to force it', () => {
   const budget: PodDisruptionBudget = {
     metadata: { name: 'db', namespace: 'default', generation: 1 },
     spec: { selector: { matchLabels: { app: 'db' } }, maxUnavailable: 0 },
@@ -108,5 +108,5 @@ it('a budget that never allows a drain names the label that forces it', () => {
   };
   const pods = [pod('db', 'node-01', { metadata: { labels: { app: 'db' } }, status: { conditions: [{ type: 'Ready', status: 'True' }] } })];
   const { nodes } = planRollout({ ...poolBeforeUpdate(pool), pods, budgets: [budget] }, {}, { now: '2026-11-30T12:00:00Z' });
-  expect(nodes.find(({ name }) => name === 'node-01')?.reason).toContain(`or label machine machine-01 ${marks.forceDrain}=True`);
+  expect(nodes.find(({ name }) => name === 'node-01')?.reason).toMatch(/default\/db.*otherwise add replicas$/);
 });

@@ -116,7 +116,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
     ['all its pods are healthy', [budget(impossible)]],
     ['pods of it are missing', [budget(usedUp)]],
     ['two cover a pod', [budget({}), { ...budget({}), metadata: { name: 'second', namespace: 'default', generation: 1 } }]],
-  ])('has one node cordoned and asked for a quarter of an hour, then given back with the reason: %s', (_, budgets) => {
+  ])('has one node cordoned and asked for two hours, then given back with the reason: %s', (_, budgets) => {
     const pool = poolOf(budgets);
     // Nothing is evicted that the server would refuse.
     const refusing = drive({
@@ -132,18 +132,18 @@ describe('a disruption budget that allows nothing although no node was taken', (
     });
     refusing.settle();
     expect(refusing.cordoned()).toEqual(['node-01']);
-    refusing.pass(15);
+    refusing.pass(120);
     refusing.settle();
     expect(refusing.cordoned()).toEqual(['node-01']);
     expect(explain(refusing.world.snapshot(), {}, refusing.now()).nodes[0]?.detail).toMatch(
-      /retried until 2026-11-30T12:15:00.000Z, when the node is given back; /,
+      /without progress, the node is given back at 2026-11-30T14:00:00.000Z; /,
     );
     refusing.pass(1);
     refusing.settle();
-    // The next one gets its turn; the first rests.
-    expect([refusing.phases()['node-01'], refusing.cordoned(), deleted(refusing)]).toEqual(['Candidate', ['node-02'], []]);
+    // The others are behind the same budget.
+    expect([refusing.phases()['node-01'], refusing.cordoned(), deleted(refusing)]).toEqual(['Candidate', [], []]);
     expect(refusing.world.snapshot().nodes[0]?.metadata?.annotations?.['inplace.gardener.cloud/drain-refused']).toMatch(
-      /^2026-11-30T12:16:00.000Z pod default\/osd-node-01: .* \(default\/osd/,
+      /^2026-11-30T14:01:00.000Z pod default\/osd-node-01: .* \(default\/osd/,
     );
   });
 
@@ -156,27 +156,17 @@ describe('a disruption budget that allows nothing although no node was taken', (
   it('has the pause before a node is asked again grow', () => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [daemon('node-01')], budgets: [budget(impossible)] });
     const cordonedAt: number[] = [];
-    for (let minute = 0; minute < 400; minute += 1) {
-      if (minute === 20)
+    for (let minute = 0; minute < 600; minute += 1) {
+      if (minute === 130)
         expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain(
-          'given back at 2026-11-30T12:16:00.000Z, retried after 2026-11-30T12:46:00.000Z',
+          'given back at 2026-11-30T14:01:00.000Z; the next try is when that has changed, or after 2026-11-30T14:31:00.000Z',
         );
       const before = pool.cordoned().length;
       pool.settle();
       if (pool.cordoned().length > before) cordonedAt.push(minute);
       pool.pass(1);
     }
-    expect(cordonedAt).toEqual([0, 46, 122, 258]);
-  });
-
-  it('leaves pods alone that could go, as long as the node may have to be given back', () => {
-    const pool = drive({
-      ...poolBeforeUpdate({ nodes: 1 }),
-      pods: [daemon('node-01'), daemon('node-01', 'web')],
-      budgets: [budget(impossible)],
-    });
-    pool.settle();
-    expect([pool.phases(), pool.writes.filter(({ verb }) => verb === 'evict')]).toEqual([{ 'node-01': 'Draining' }, []]);
+    expect(cordonedAt).toEqual([0, 151, 332, 573]);
   });
 
   it('gives way to a person who asks for force on one machine', () => {

@@ -17,7 +17,7 @@ describe('draining', () => {
     pool.settle();
     expect(pool.selected()).toEqual(['node-02']);
     const report = explain(pool.world.snapshot(), {}, pool.now());
-    expect(report.nodes[0]).toMatchObject({ node: 'node-01', waitsFor: 'DRAIN_IMPOSSIBLE' });
+    expect(report.nodes[0]).toMatchObject({ node: 'node-01', waitsFor: 'BUDGET_IN_USE' });
     expect(report.nodes[0]?.detail).toContain('default/web');
   });
 
@@ -48,7 +48,8 @@ describe('draining', () => {
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
       waitsFor: 'EVICTION_BLOCKED',
-      detail: 'pod default/web: disruption budget default/web; the eviction is retried until the drain deadline',
+      detail:
+        'pod default/web: disruption budget default/web; without progress, the node is given back at 2026-11-30T14:00:00.000Z; the eviction is retried',
     });
     pool.pass(10);
     pool.settle();

@@ -9,7 +9,7 @@ const virtualMachine = (name: string): Pod =>
   pod(name, 'node-01', { metadata: { name, namespace: 'vms', uid: `uid-${name}`, annotations: { [evicting]: 'kubevirt' } } });
 
 /** A node of two, with a virtual machine that is being moved away. */
-const evacuating = () => drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [virtualMachine('vm')] });
+const evacuating = (policy = {}) => drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [virtualMachine('vm')] }, policy);
 
 const nodeReport = (pool: ReturnType<typeof drive>) => explain(pool.world.snapshot(), {}, pool.now()).nodes[0];
 
@@ -37,8 +37,8 @@ describe('workloads that are moved in their own time', () => {
     expect(evict.map(({ metadata }) => metadata?.name)).toEqual(['a']);
   });
 
-  it('nothing is forced before the deadline, and the move does not hold the node for ever', () => {
-    const pool = evacuating();
+  it('nothing is forced before a stated deadline, and the move does not hold the node for ever', () => {
+    const pool = evacuating({ drainTimeout: '2h' });
     pool.settle();
     pool.pass(120);
     pool.settle();

@@ -48,9 +48,9 @@ describe('drains', () => {
     });
   });
 
-  it('the deadline holds for a pod on its way out too', () => {
+  it('a stated deadline holds for a pod on its way out too', () => {
     const leaving = { metadata: { name: 'web', namespace: 'default', uid: 'uid-web', deletionTimestamp: now } };
-    const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01', leaving)] });
+    const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01', leaving)] }, { drainTimeout: '2h' });
     pool.settle();
     pool.pass(120);
     pool.settle();
@@ -123,14 +123,17 @@ describe('drains', () => {
   it.each([
     ['forbidden', 'EVICTION_FORBIDDEN', 'allow the controller to create pods/eviction'],
     ['throttled', 'EVICTION_THROTTLED', 'the eviction is retried after the delay that the server requested'],
-    ['blocked', 'EVICTION_BLOCKED', 'the eviction is retried until the drain deadline'],
+    ['blocked', 'EVICTION_BLOCKED', 'the eviction is retried'],
     ['several-budgets', 'SEVERAL_BUDGETS', 'change the selectors so that only one budget covers the pod'],
     ['error', 'EVICTION_ERROR', 'the eviction is retried'],
   ] as const)('an eviction answered with `%s` makes no node ready, and is told by a reason of its own', (outcome, waitsFor, help) => {
     const pool = drive(refusing(outcome, 'no'));
     pool.settle();
     expect(pool.phases()['node-01']).toBe('Draining');
-    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({ waitsFor, detail: `pod default/web: no; ${help}` });
+    expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
+      waitsFor,
+      detail: `pod default/web: no; without progress, the node is given back at 2026-11-30T14:00:00.000Z; ${help}`,
+    });
   });
 
   it('a pod is asked again when the server said, and not before', () => {
@@ -171,10 +174,10 @@ describe('drains', () => {
     const pool = drive({ ...start, evictions: { 'uid-web': { outcome: 'blocked', retryAt: later, detail: 'budget' } } });
     pool.settle();
     pool.pass(121);
-    const next = planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01');
+    const next = planNodeDrain(pool.world.snapshot(), { drainTimeout: '2h' }, pool.now(), 'node-01');
     expect(next).toMatchObject({ isDrained: false, force: 'deadline' });
     expect(next?.remove.map(({ metadata }) => metadata?.name)).toEqual(['web']);
-    expect(planPool(pool.world.snapshot(), {}, pool.now()).map(({ kind, why }) => [kind, why])).toEqual([
+    expect(planPool(pool.world.snapshot(), { drainTimeout: '2h' }, pool.now()).map(({ kind, why }) => [kind, why])).toEqual([
       ['drain', 'the drain deadline has passed'],
     ]);
   });

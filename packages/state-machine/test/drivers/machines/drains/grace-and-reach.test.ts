@@ -13,12 +13,12 @@ const named = (name: string, graceMinutes: number, metadata: object = {}): Pod =
   });
 const refused = { outcome: 'blocked' as const, retryAt: at(10_000), detail: 'no' };
 
-/** What happens to the pods of a node that is drained since 12:00, within two hours. */
+/** What happens to the pods of a node that is drained since 12:00, with a stated timeout of two hours. */
 function planAt(minutes: number, pods: readonly Pod[], evictions: PoolSnapshot['evictions'] | 'forgotten' = {}) {
   const stuck = pod('stuck', 'node-01', { metadata: { name: 'stuck', namespace: 'default', uid: 'uid-stuck', deletionTimestamp: at(0) } });
   const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [stuck], ...(evictions === 'forgotten' ? {} : { evictions }) });
   pool.settle();
-  const plan = planNodeDrain({ ...pool.world.snapshot(), pods }, {}, at(minutes), 'node-01');
+  const plan = planNodeDrain({ ...pool.world.snapshot(), pods }, { drainTimeout: '2h' }, at(minutes), 'node-01');
   const namesOf = (list: readonly Pod[] = []) => list.map(({ metadata }) => metadata?.name);
   return {
     evict: namesOf(plan?.evict),
@@ -56,7 +56,7 @@ describe('the grace period of a pod', () => {
     expect(planAt(119, [runner])).toEqual({ ...nothing, waiting: ['terminating'] });
     expect(planAt(121, [runner])).toEqual({ ...nothing, remove: ['runner'] });
     const owned = { ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'runner', uid: 'u', controller: true }] };
-    const [node] = explain({ ...poolBeforeUpdate({ nodes: 1 }), pods: [named('runner', 180, owned)] }, {}, at(0)).nodes;
+    const [node] = explain({ ...poolBeforeUpdate({ nodes: 1 }), pods: [named('runner', 180, owned)] }, { drainTimeout: '2h' }, at(0)).nodes;
     expect(node?.notes).toEqual([
       'pod default/runner has a grace period of 3h, but is killed when the drain times out after 2h; raise the drain timeout or lower terminationGracePeriodSeconds',
     ]);

@@ -1,0 +1,49 @@
+import { type Node, resources } from '@gardener-inplace/api';
+import type { KubeClient } from '@gardener-inplace/kube-runtime';
+import { afterEach, beforeEach, expect, it } from '@jest/globals';
+import { runConductor } from '../src/index.js';
+import { type ManualPool, readyPod, startManualPool } from './manual-pool.js';
+
+let pool: ManualPool;
+beforeEach(async () => {
+  pool = await startManualPool(['a']);
+  pool.cluster.store.put(resources.pods, readyPod('vm', 'a', 'vm'));
+});
+afterEach(() => pool.stop());
+
+const message = 'admission webhook "vms" denied the request: it cannot migrate';
+const refuseEvictions = (code: number) =>
+  pool.cluster.faults.add({ match: { subresource: 'eviction' }, effect: { type: 'error', code, message } });
+const isCordoned = (): boolean => (pool.cluster.store.get(resources.nodes, { name: 'a' }) as Node).spec?.unschedulable === true;
+const hasPod = (): boolean => pool.cluster.store.get(resources.pods, { namespace: 'lab', name: 'vm' }) !== undefined;
+
+it('selects a node once it is empty, even for a caller that ends with every plan', async () => {
+  await pool.start({ isFinal: () => true });
+  await pool.until(() => pool.end !== undefined);
+  expect([pool.selections, hasPod(), isCordoned()]).toEqual([['a'], false, true]);
+});
+
+it.each([400, 403, 429, 500])('gives the node back if a webhook refuses with %d, and quotes it', async (code) => {
+  refuseEvictions(code);
+  await pool.start({ policy: { drainTimeout: '2m', onDrainTimeout: 'give-back' } });
+  const givenUp = () => pool.events.find(({ reason }) => reason === 'DrainGivenUp');
+  await pool.until(() => givenUp() !== undefined);
+  expect([givenUp()?.note, pool.selections, hasPod(), isCordoned()]).toEqual([`pod lab/vm: ${message}`, [], true, false]);
+});
+
+it('gives the node back when it is interrupted', async () => {
+  const [stopping, purposes] = [new AbortController(), [] as string[]];
+  const onWrite = ({ purpose }: { readonly purpose: string }) => purposes.push(purpose) && purpose === 'cordon' && stopping.abort();
+  await runConductor({ target: pool.client, pool: 'gpu', onWrite }, stopping.signal);
+  expect([purposes, isCordoned()]).toEqual([['record', 'cordon', 'give-back'], false]);
+});
+
+it('only selects without the right to evict, and says so', async () => {
+  const create: KubeClient['create'] = (resource, ...more) =>
+    resource.kind === 'SelfSubjectAccessReview'
+      ? Promise.resolve({ status: { allowed: false } } as never)
+      : pool.target.create(resource, ...more);
+  await pool.start({ target: { ...pool.target, create } });
+  await pool.until(() => pool.end !== undefined);
+  expect([pool.end, hasPod(), pool.applied[0]?.plan.warnings?.[0]?.code]).toEqual(['done', true, 'SELECTS_ONLY']);
+});

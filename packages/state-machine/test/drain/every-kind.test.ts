@@ -1,0 +1,253 @@
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { describe, expect, it } from '@jest/globals';
+import { checkDrain, checkPolicy, holdPatch, podsToDrain, type PoolPolicy, withdrawalWrites } from '../../src/index.js';
+import type { Conducted } from '../stories/gardener-pools.js';
+import { type Kind, kinds } from '../stories/kinds.js';
+import { first, podOf, ready, type Rollout, second, third } from '../stories/world.js';
+
+const everyKind = Object.keys(kinds) as Kind[];
+const draining = everyKind.filter((kind) => kind !== 'selecting conductor');
+const denial = 'admission webhook "vms" denied the request: it cannot migrate';
+
+function replica(name: string, node: string = first, spec: object = {}): Pod {
+  const app = name.replace(/\d+$/, '');
+  const { metadata, ...pod } = podOf('ReplicaSet', app, node, {}, name);
+  return { ...pod, metadata: { ...metadata, labels: { app } }, spec: { ...pod.spec, ...spec } };
+}
+
+/** It lets one replica of `web` be away. */
+const budget = (expectedPods: number, missing = 0) => ({
+  metadata: { namespace: 'apps', name: 'web', generation: 1 },
+  spec: { selector: { matchLabels: { app: 'web' } } },
+  status: {
+    observedGeneration: 1,
+    expectedPods,
+    desiredHealthy: expectedPods - 1,
+    currentHealthy: expectedPods - missing,
+    disruptionsAllowed: 1 - missing,
+  },
+});
+
+/** A webhook refuses the pods whose names begin with `vm`. */
+const poolOf = (kind: Kind, pods: readonly Pod[], policy: PoolPolicy = {}, size = 1): Rollout =>
+  Object.assign(
+    kinds[kind](policy, size),
+    { pods, refusal: (pod: string) => (pod.startsWith('vm') ? denial : undefined) },
+    kind !== 'selecting conductor' && { evictions: {} },
+  );
+
+const statesAfter = (pool: Rollout, ...minutes: number[]) => minutes.map((each) => pool.stateAfter(each));
+const leave = (pool: Rollout, name: string) => Object.assign(pool, { pods: pool.pods.filter((pod) => nameOf(pod) !== name) });
+const spare = (more: Node = {}): Node => ({ status: { conditions: [ready] }, ...more, metadata: { name: 'spare', ...more.metadata } });
+
+describe.each(draining)('%s', (kind) => {
+  it('asks every pod, quotes a refusal to a reader, and gives the node back with the pod', () => {
+    const pool = poolOf(kind, [replica('vm'), replica('web')]);
+    pool.after(0);
+    const { evictions } = pool;
+    expect(Object.assign(pool, { evictions: undefined }).said()).toContain(`EVICTION_BLOCKED: pod apps/vm: ${denial}`);
+    expect(statesAfter(Object.assign(pool, { evictions }), 120, 1, 29)).toEqual(['away 1', '', '']);
+    expect([pool.pods.map(nameOf), pool.said()]).toEqual([['vm'], expect.stringContaining(denial)]);
+    expect(pool.stateAfter(1)).toBe('away 1');
+  });
+
+  it.each<PoolPolicy>([{}, { onDrainTimeout: 'force' }])('goes on while pods leave, also in a new process, under %j', (policy) => {
+    const pool = poolOf(
+      kind,
+      ['vm1', 'vm2', 'vm3'].map((name) => replica(name)),
+      policy,
+    );
+    for (const name of ['vm1', 'vm2', 'vm3']) {
+      expect([statesAfter(pool, 0, 110), pool.drained()]).toEqual([['away 1', 'away 1'], []]);
+      leave(pool, name).evictions = {};
+    }
+    pool.update(first);
+    expect([pool.started, pool.report().isComplete, pool.node(first).metadata?.annotations?.[marks.drain]]).toEqual([
+      [first],
+      true,
+      undefined,
+    ]);
+  });
+
+  it('waits for a grace period that is longer than the timeout', () => {
+    const pool = poolOf(kind, []);
+    pool.pods = [{ ...replica('web'), metadata: { ...replica('web').metadata, deletionTimestamp: pool.time(300) } }];
+    expect([statesAfter(pool, 0, 5, 290, 10), pool.pods.length]).toEqual([['away 1', 'away 1', 'away 1', ''], 1]);
+  });
+
+  it.each<[PoolPolicy, string, number]>([
+    [{ drainTimeout: '1h', onDrainTimeout: 'give-back' }, '', 0],
+    [{ onDrainTimeout: 'wait' }, 'away 1', 0],
+    [{ onDrainTimeout: 'force' }, 'away 1', 1],
+    [{ drainTimeout: '2h' }, 'away 1', 1],
+    [{ drainDespiteImpossibleBudgets: true }, '', 0],
+  ])('ends a refused drain as %j says', (policy, state, forced) => {
+    const pool = poolOf(kind, [replica('vm')], policy);
+    expect([statesAfter(pool, 0, 121)[1], pool.drained().length]).toEqual([state, forced]);
+  });
+
+  it('skips the nodes behind the same obstacle, and goes on as soon as it has gone', () => {
+    const pool = poolOf(kind, [replica('vm1'), replica('vm2', second)], {}, 3);
+    expect(statesAfter(pool, 0, 121)).toEqual(['away 1', 'away 3']);
+    pool.update(third);
+    expect([pool.state(), leave(leave(pool, 'vm1'), 'vm2').stateAfter(0)]).toEqual(['', 'away 2']);
+  });
+
+  it.each<[string, (pool: Rollout) => unknown]>([
+    ['a node joins', (pool) => (pool.otherNodes = [spare()])],
+    ['another pod ends', (pool) => leave(pool, 'batch')],
+    ['a person asks', (pool) => pool.change(first, { metadata: { annotations: { [marks.drainRefused]: null } } })],
+  ])('names a lack of room, and tries again only when %s', (_, change) => {
+    const pods = [replica('web1'), replica('web2'), replica('web3', second), replica('web4', second), replica('batch', second)];
+    const pool = Object.assign(poolOf(kind, pods, {}, 2), {
+      budgets: [budget(4)],
+      refusal: (pod: string) => (pod === 'web1' ? undefined : 'no'),
+    });
+    pool.after(0);
+    Object.assign(pool, { pods: [...pool.pods, replica('web1', '')], budgets: [budget(4, 1)] }).after(121);
+    expect(pool.said()).toContain('no node has room for pod apps/web1');
+    expect(statesAfter(Object.assign(pool, { pods, budgets: [budget(4)] }), 1, 5000)).toEqual(['', '']);
+    change(pool);
+    expect(pool.stateAfter(0)).toMatch(/^away \d$/);
+  });
+});
+
+it.each(draining.filter((kind) => !kind.startsWith('manual')))(
+  '%s gives a node back two hours after its window, despite progress',
+  (kind) => {
+    const pool = poolOf(kind, [replica('vm1'), replica('vm2')], { window: { start: '12:00', end: '13:00' } });
+    statesAfter(pool, 0, 100);
+    expect(statesAfter(leave(pool, 'vm1'), 0, 80, 1, 1260)).toEqual(['away 1', 'away 1', '', 'away 1']);
+  },
+);
+
+const requiring = (operator: string, value: string) => ({
+  affinity: {
+    nodeAffinity: {
+      requiredDuringSchedulingIgnoredDuringExecution: {
+        nodeSelectorTerms: [{ matchExpressions: [{ key: 'gpus', operator, values: [value] }] }],
+      },
+    },
+  },
+});
+const tainted = (effect: 'NoSchedule' | 'PreferNoSchedule'): Node => ({ spec: { taints: [{ key: 'db', effect }] } });
+const eightGpus = { metadata: { labels: { gpus: '8' } } };
+
+describe.each<[string, Node | undefined, object, boolean]>([
+  ['there is no other node', undefined, {}, false],
+  ['there is one', {}, {}, true],
+  ['it is cordoned', { spec: { unschedulable: true } }, {}, false],
+  ['it is tainted', tainted('NoSchedule'), {}, false],
+  ['its taint is tolerated', tainted('NoSchedule'), { tolerations: [{ key: 'db', operator: 'Exists' }] }, true],
+  ['its taint is a preference', tainted('PreferNoSchedule'), {}, true],
+  ['it is not selected', eightGpus, { nodeSelector: { gpus: '4' } }, false],
+  ['it is selected', eightGpus, { nodeSelector: { gpus: '8' } }, true],
+  ['it misses the affinity', eightGpus, requiring('NotIn', '8'), false],
+  ['it meets the affinity', eightGpus, requiring('Gt', '4'), true],
+  ['the pods may return despite the cordon', undefined, { tolerations: [{ operator: 'Exists' }] }, true],
+  ['the pods end by themselves', undefined, { restartPolicy: 'Never' }, true],
+])('a budget needs a replacement on another node, and %s', (_, other, spec, begins) => {
+  const objects = {
+    pods: [replica('web1', first, spec), replica('web2', first, spec)],
+    budgets: [budget(2)],
+    otherNodes: other ? [spare(other)] : [],
+  };
+
+  it.each(everyKind)(`%s ${begins ? 'begins' : 'does not begin'}`, (kind) => {
+    expect(Object.assign(poolOf(kind, []), objects).stateAfter(0)).toBe(begins ? 'away 1' : '');
+  });
+
+  it('the drain check agrees', () => {
+    const risks = checkDrain({ ...objects, nodes: [{ metadata: { name: first } }, ...objects.otherNodes] }, { nodeNames: [first] });
+    expect(risks.every(({ effect }) => effect !== 'blocks')).toBe(begins);
+  });
+});
+
+it.each(everyKind)('%s does not take away two nodes of which one needs the other', (kind) => {
+  const pool = poolOf(kind, [replica('web1', second), replica('web2', second)], { maxUnavailable: 2 }, 2);
+  pool.refusal = () => 'no';
+  pool.budgets = [budget(2)];
+  while (pool.state() === '') pool.step();
+  expect(pool.state()).toBe('away 1');
+});
+
+describe('drainPodSelector', () => {
+  const pods = [replica('web1'), replica('web2'), replica('shop')];
+
+  it.each<[Kind, string, string[]]>([
+    ['InPlacePool', 'none', ['web1', 'web2', 'shop']],
+    ['manual InPlacePool', 'app=shop', ['web1', 'web2']],
+    ['planNodes', 'app!=web', ['web1', 'web2']],
+  ])('lets %s update a single node with %s', (kind, drainPodSelector, left) => {
+    const pool = Object.assign(poolOf(kind, pods, { drainPodSelector }), { budgets: [budget(2)] });
+    pool.update(first);
+    expect([pool.report().isComplete, pool.pods.map(nameOf)]).toEqual([true, left]);
+    const risks = checkDrain(pool, { nodeNames: [first], policy: { drainPodSelector } });
+    expect(risks.filter(({ effect }) => effect === 'blocks')).toEqual([]);
+  });
+
+  it.each<Kind>(['Machines', 'conductor'])('is refused by %s', (kind) => {
+    expect(() => poolOf(kind, pods, { drainPodSelector: 'none' }).step()).toThrow('GEP-0031');
+  });
+
+  it.each([
+    ['app', 3],
+    ['!app', 0],
+    ['app == web', 2],
+    ['app in (shop, db),!example.com/pinned', 1],
+    ['app notin (shop),tier!=', 2],
+  ])('%s selects %d pods', (text, count) => expect(podsToDrain(pods, undefined, text)).toHaveLength(count));
+
+  it.each(['', ' ', 'app=web,', 'app in (a', 'app: web', 'a=b=c', 'all', { app: 'web' }])('%j is invalid', (drainPodSelector) => {
+    expect(checkPolicy({ drainPodSelector })).toMatchObject({ errors: [{ field: 'drainPodSelector' }] });
+  });
+});
+
+describe('a conductor in the middle of its drain', () => {
+  function stuck(): Conducted {
+    const pool = poolOf('conductor', [replica('vm')]) as Conducted;
+    expect([pool.stateAfter(0), pool.drained()]).toEqual(['away 1', []]);
+    return pool;
+  }
+
+  it.each<[string, (pool: Conducted) => unknown]>([
+    ['it stops', (pool) => pool.send(withdrawalWrites(pool.snapshot()))],
+    ['the node is held', (pool) => pool.change(first, holdPatch({})).after(0)],
+    ['the change is reverted', (pool) => pool.change(first, { metadata: { labels: { [marks.candidate]: null } } }).after(0)],
+    ['the node leaves the pool', (pool) => pool.change(first, { metadata: { labels: pool.labels('cpu') } }).after(0)],
+  ])('gives the node back if %s', (_, happens) => {
+    const pool = stuck();
+    happens(pool);
+    const annotations = pool.node(first).metadata?.annotations ?? {};
+    expect([pool.state(), annotations[marks.cordonOwner], annotations[marks.drain]]).toEqual(['', undefined, undefined]);
+  });
+
+  it('continues hours after a crash, and does not take back what it has handed over', () => {
+    const pool = Object.assign(stuck(), { evictions: {}, refusal: () => undefined });
+    pool.after(300);
+    expect([pool.started, pool.drained(), pool.plan().state, withdrawalWrites(pool.snapshot())]).toEqual([[first], [first], 'rolling', []]);
+  });
+
+  it('keeps a cordon that a person has set since the update', () => {
+    const pool = leave(stuck(), 'vm');
+    pool.after(1);
+    pool.update(first, { spec: { unschedulable: true } });
+    expect([pool.state(), pool.node(first).metadata?.annotations?.[marks.cordonOwner]]).toEqual(['away 1', undefined]);
+  });
+
+  it('leaves its own pod to Gardener', () => {
+    const own = replica('conductor');
+    const pool = poolOf('conductor', [
+      { ...own, metadata: { ...own.metadata, labels: { 'app.kubernetes.io/name': 'inplace-conductor-gpu' } } },
+    ]);
+    pool.after(0);
+    expect([pool.drained(), pool.pods.length]).toEqual([[first], 1]);
+  });
+
+  it('only selects once it may no longer evict, and says so', () => {
+    const pool = stuck();
+    Object.assign(pool, { evictions: undefined, minute: 1 }).step();
+    expect([pool.state(), pool.plan().warnings?.map(({ code }) => code)]).toEqual(['', ['SELECTS_ONLY']]);
+  });
+});
