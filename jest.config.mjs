@@ -23,8 +23,8 @@ process.execArgv.push(...shortRunFlags);
 delete process.env.GARDENER_INPLACE_LOGS;
 
 /** Every folder that has tests. */
-const tested = [...['packages', 'tools', 'examples'].flatMap(workspacesIn), 'tools/cluster/control-plane', 'scripts'].filter((folder) =>
-  existsSync(join(root, folder, 'test')),
+const tested = [...['packages', 'tools', 'examples', 'bench'].flatMap(workspacesIn), 'tools/cluster/control-plane', 'scripts'].filter(
+  (folder) => existsSync(join(root, folder, 'test')),
 );
 
 /** Coverage counts sources, and the other flags follow changes to them. */

@@ -3,7 +3,7 @@ export interface Row {
   readonly name: string;
   /** What was measured on, in words. */
   readonly input: string;
-  readonly unit?: 'µs' | 'ms' | 's' | 'bytes' | 'MB' | 'requests' | 'evictions';
+  readonly unit?: 'µs' | 'ms' | 's' | 'min' | 'bytes' | 'MB' | 'requests' | 'evictions';
   readonly ours: number;
   /** Another way to answer the same question; absent when it is not installed. */
   readonly peer?: number;

@@ -1,0 +1,114 @@
+// The world as a planner meets it: Kubernetes objects to read, and writes to send.
+import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { createEvictionMemory } from '@gardener-inplace/controller';
+import type { Write } from '@gardener-inplace/state-machine';
+import type { ModelBudget, ModelPod, World } from './world.js';
+
+const [namespace, hostname] = ['apps', 'kubernetes.io/hostname'];
+const apiVersions: Readonly<Record<string, string>> = { ReplicaSet: 'apps/v1', StatefulSet: 'apps/v1', Job: 'batch/v1' };
+
+function podOf({ time, minute }: World, pod: ModelPod): Pod {
+  const { name, uid, app, role, home, node, kind = 'ReplicaSet', grace = 0.5, goneAt, readyAt, createdAt } = pod;
+  const isReady = readyAt <= minute;
+  return {
+    metadata: {
+      name,
+      namespace,
+      uid,
+      creationTimestamp: time(createdAt),
+      labels: { app, role, home },
+      ownerReferences: [{ apiVersion: apiVersions[kind] ?? 'operator.example/v1', kind, name: app, uid: app, controller: true }],
+      ...(goneAt !== undefined && { deletionTimestamp: time(goneAt), deletionGracePeriodSeconds: grace * 60 }),
+      ...(pod.isMoving && { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' } }),
+    },
+    spec: {
+      containers: [{ name: 'main' }],
+      restartPolicy: pod.runsOnce ? 'Never' : 'Always',
+      terminationGracePeriodSeconds: grace * 60,
+      ...(node !== undefined && { nodeName: node }),
+      ...(pod.isCritical && { priority: 2_000_001_000, priorityClassName: 'system-node-critical' }),
+      ...(pod.tie === 'selector' && { nodeSelector: { [hostname]: home } }),
+      ...(pod.tie === 'volume' && { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] }),
+    },
+    status:
+      node === undefined
+        ? { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] }
+        : {
+            phase: 'Running',
+            conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False', lastTransitionTime: time(isReady ? readyAt : createdAt) }],
+          },
+  };
+}
+
+const volumeOf = ({ name, home }: ModelPod): object => ({
+  metadata: { name },
+  spec: {
+    claimRef: { namespace, name },
+    nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: hostname, operator: 'In', values: [home] }] }] } },
+  },
+});
+
+function budgetOf(world: World, budget: ModelBudget): PodDisruptionBudget {
+  const status = world.statusOf(budget);
+  const state =
+    status.disruptionsAllowed > 0
+      ? { status: 'True' as const, reason: 'SufficientPods' }
+      : { status: 'False' as const, reason: 'InsufficientPods' };
+  const conditions = [{ type: 'DisruptionAllowed', ...state, lastTransitionTime: world.time(world.lastTransition(budget)) }];
+  return {
+    metadata: { name: budget.name, namespace, uid: budget.name, generation: 1 },
+    spec: { ...budget.spec, selector: { matchLabels: budget.selector } },
+    status: { ...status, conditions, observedGeneration: 1 },
+  };
+}
+
+export function clientOf(world: World) {
+  const { store } = world;
+  const memory = createEvictionMemory(() => new Date(world.time()));
+  const volumes = world.pods.filter(({ tie }) => tie === 'volume').map(volumeOf);
+  const cache = new Map<string, Pod>();
+
+  function cachedPod(pod: ModelPod): Pod {
+    const key = [pod.uid, pod.role, pod.node, pod.readyAt <= world.minute, pod.goneAt, pod.isMoving].join();
+    if (!cache.has(key)) cache.set(key, podOf(world, pod));
+    return cache.get(key)!;
+  }
+
+  function perform(write: Write): boolean {
+    const [{ plural }, { name }] = [write.resource, write.object];
+    const pod = world.pods.find(({ uid }) => 'uid' in write && uid === write.uid);
+    switch (write.verb) {
+      case 'create':
+        return store.create(plural, write.body, world.time());
+      case 'patch':
+        return store.patch(plural, name, write.body, write.type);
+      case 'evict':
+        memory.remember(write.uid, pod ? world.evict(pod) : { outcome: 'gone' });
+        return true;
+      case 'delete':
+        if (pod) world.kill(pod);
+        else store.table(plural).delete(name);
+        return true;
+      case 'check-unchanged':
+        return store.get(plural, name)?.metadata?.resourceVersion === write.resourceVersion;
+      case 'check-gone':
+        return pod === undefined && store.get(plural, name)?.metadata?.uid !== write.uid;
+      case 'check-drained':
+        return world.podsOn(name).length === 0;
+    }
+  }
+
+  return {
+    /** Stops at the first write that fails. */
+    send: (writes: readonly Write[]): boolean => writes.every(perform),
+    read: () => ({
+      nodes: store.list<Node>('nodes'),
+      pods: world.pods.map(cachedPod),
+      budgets: world.currentBudgets().map((budget) => budgetOf(world, budget)),
+      volumes,
+      replicas: world.replicas,
+      answers: {},
+      evictions: memory.answers(),
+    }),
+  };
+}

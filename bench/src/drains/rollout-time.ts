@@ -1,0 +1,48 @@
+import type { Row } from '../row.js';
+import { migrates, opensOnCordon, opensWhenLeft, recoversByNode, restartsItself, workload } from './behaviours.js';
+import { type Driver, kinds, loop } from './drivers.js';
+import { rollOut } from './roll-out.js';
+import { World } from './world.js';
+
+export const rolloutTimeRow = 'rollout against kubectl drain';
+
+const goal = 1.25;
+
+/** The operators are modelled, and their durations are assumptions. */
+const situations: Readonly<Record<string, (world: World, nodes: readonly string[]) => void>> = {
+  Longhorn(world, nodes) {
+    workload(world, { app: 'db', kind: 'StatefulSet' }, nodes);
+    opensWhenLeft(world, { app: 'instance-manager' }, 'db', nodes, 10);
+  },
+  'Longhorn, last replica'(world, nodes) {
+    workload(world, { app: 'db', kind: 'StatefulSet' }, nodes.slice(0, 1));
+    opensWhenLeft(world, { app: 'instance-manager' }, 'db', nodes.slice(0, 2), 180);
+  },
+  CloudNativePG: (world, nodes) => opensOnCordon(world, { app: 'pg', tie: 'volume', start: 2 }, nodes.slice(0, 3)),
+  'slow replicas': (world, nodes) => workload(world, { app: 'model', start: 20 }, [...nodes, ...nodes, ...nodes, ...nodes], 1),
+  Rook(world, nodes) {
+    workload(world, { app: 'rook-ceph-mon', tie: 'selector', isCritical: true }, nodes.slice(0, 3), 1);
+    recoversByNode(world, { app: 'rook-ceph-osd', isCritical: true }, 2, 40);
+  },
+  Strimzi: (world, nodes) => restartsItself(world, { app: 'kafka', tie: 'volume', start: 2 }, nodes.slice(0, 3), 5),
+  KubeVirt: (world, nodes) => migrates(world, { app: 'virt-launcher', start: 3 }, [...nodes, ...nodes, ...nodes]),
+};
+
+/** The simulated time of a rollout with each kind of pool. The peer is the shell loop. A rollout that kills a pod misses the goal. */
+export function* rolloutTimes(): Generator<Row> {
+  for (const [situation, build] of Object.entries(situations)) {
+    const minutesOf = (driver: Driver): number => {
+      const world = new World(4);
+      workload(world, { app: 'web' }, world.names, 1);
+      build(world, world.names);
+      const minutes = rollOut(world, driver, 1440);
+      return world.killed.length === 0 ? minutes : Infinity;
+    };
+    const peer = minutesOf(loop);
+    for (const [kind, driver] of Object.entries(kinds)) {
+      const ours = minutesOf(driver);
+      const [ratio, met] = [Number((ours / peer).toFixed(2)), Number.isFinite(peer) && ours <= goal * peer];
+      yield { name: rolloutTimeRow, input: `${situation}; ${kind}`, unit: 'min', ours, peer, ratio, goal, met };
+    }
+  }
+}

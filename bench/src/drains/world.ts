@@ -1,0 +1,170 @@
+// A cluster in memory that advances by the minute: eviction API, disruption controller, scheduler and kubelets.
+import type { Node } from '@gardener-inplace/api';
+import { type EvictionOutcome, evictionOutcomeOf, KubeError } from '@gardener-inplace/kube-runtime';
+import { Store } from './store.js';
+
+export interface PodTemplate {
+  readonly app: string;
+  /** The kind of its controller. Default: ReplicaSet. */
+  readonly kind?: string;
+  /** Minutes until it is ready. Default: 1. */
+  readonly start?: number;
+  /** Minutes that it takes to stop. Default: 0.5. */
+  readonly grace?: number;
+  readonly isCritical?: boolean;
+  /** Its restart policy is Never. */
+  readonly runsOnce?: boolean;
+  /** It counts against the room of its node. */
+  readonly isLarge?: boolean;
+  /** What ties it to its first node. Default: nothing. */
+  readonly tie?: 'volume' | 'selector';
+}
+
+export interface ModelPod extends PodTemplate {
+  readonly name: string;
+  readonly uid: string;
+  readonly home: string;
+  readonly createdAt: number;
+  role: string;
+  node?: string;
+  readyAt: number;
+  goneAt?: number;
+  isMoving?: boolean;
+}
+
+export interface ModelBudget {
+  readonly name: string;
+  readonly selector: Partial<Pick<ModelPod, 'app' | 'role' | 'home'>>;
+  readonly spec: { readonly minAvailable: number } | { readonly maxUnavailable: number };
+  /** The desired replicas of its pods' owners. Default: the pods that exist. */
+  readonly scale?: number;
+  /** Default: always. */
+  readonly exists?: () => boolean;
+}
+
+const rebootMinutes = 8;
+
+const covers = ({ selector }: ModelBudget, pod: ModelPod): boolean =>
+  (['app', 'role', 'home'] as const).every((key) => (selector[key] ?? pod[key]) === pod[key]);
+
+const refusal = (code: number, message: string): EvictionOutcome => evictionOutcomeOf(new KubeError({ code, reason: '', message }));
+
+export class World {
+  /** The rollout begins at 0. Workloads start before that. */
+  minute = -60;
+  pods: readonly ModelPod[] = [];
+  /** How many large pods fit on a node. */
+  room = Infinity;
+  readonly store = new Store();
+  readonly names: readonly string[];
+  readonly budgets: ModelBudget[] = [];
+  /** Each runs once a minute. */
+  readonly controllers: (() => void)[] = [];
+  /** By app: returns the HTTP status with which it refuses an eviction. */
+  readonly webhooks = new Map<string, (pod: ModelPod) => number | undefined>();
+  /** Desired replicas by app. */
+  readonly replicas: Record<string, number> = {};
+  /** By node: the minute at which its reboot ends. */
+  readonly bootsAt = new Map<string, number>();
+  /** Pods that were deleted, or were on a node when it rebooted. */
+  readonly killed: string[] = [];
+  private readonly transitions = new Map<string, { isOpen: boolean; at: number }>();
+  private created = 0;
+
+  constructor(size: number) {
+    this.names = Array.from({ length: size }, (_, index) => `node-${index}`);
+    for (const name of this.names) {
+      this.store.create('nodes', { metadata: { name, labels: { 'kubernetes.io/hostname': name } }, spec: {} }, this.time(-1440));
+      this.setCondition(name, 'Ready', 'True', 'KubeletReady');
+    }
+  }
+
+  time = (minute = this.minute): string => new Date(Date.UTC(2026, 11, 1) + minute * 60_000).toISOString();
+  node = (name: string): Node => this.store.get('nodes', name) as Node;
+  isCordoned = (name: string): boolean => this.node(name).spec?.unschedulable === true;
+  isUpdated = (name: string): boolean => (this.bootsAt.get(name) ?? Infinity) <= this.minute;
+  isDown = (name: string): boolean => this.bootsAt.has(name) && !this.isUpdated(name);
+  isHealthy = (pod: ModelPod): boolean => pod.goneAt === undefined && pod.readyAt <= this.minute;
+  podsOn = (name: string): ModelPod[] => this.pods.filter(({ node }) => node === name);
+  healthy = (app: string): ModelPod[] => this.pods.filter((pod) => pod.app === app && this.isHealthy(pod));
+  currentBudgets = (): ModelBudget[] => this.budgets.filter(({ exists }) => exists?.() ?? true);
+
+  setCondition(name: string, type: string, status: string, reason: string): void {
+    this.store.patch('nodes', name, { status: { conditions: [{ type, status, reason, lastTransitionTime: this.time() }] } }, 'strategic');
+  }
+
+  /** Before the rollout, a pod starts at its home. Later the scheduler decides. */
+  createPod(template: PodTemplate, home: string, name?: string): ModelPod {
+    const uid = `${template.app}-p${(this.created += 1)}`;
+    const place = this.minute < 0 ? { node: home, readyAt: this.minute } : { readyAt: Infinity };
+    const pod = { ...template, ...place, name: name ?? uid, uid, home, role: 'replica', createdAt: this.minute };
+    this.pods = [...this.pods, pod];
+    return pod;
+  }
+
+  stop(pod: ModelPod, grace = pod.grace ?? 0.5): void {
+    pod.goneAt = Math.min(pod.goneAt ?? Infinity, this.minute + grace);
+  }
+
+  kill(pod: ModelPod): void {
+    this.killed.push(`${pod.name} at minute ${this.minute}`);
+    this.stop(pod, 0);
+  }
+
+  statusOf(budget: ModelBudget) {
+    const pods = this.pods.filter((pod) => covers(budget, pod));
+    const { spec, scale: expectedPods = pods.length } = budget;
+    const desiredHealthy = 'minAvailable' in spec ? spec.minAvailable : expectedPods - spec.maxUnavailable;
+    const currentHealthy = pods.filter(this.isHealthy).length;
+    return { expectedPods, desiredHealthy, currentHealthy, disruptionsAllowed: Math.max(0, currentHealthy - desiredHealthy) };
+  }
+
+  /** Notes whether the budget is open, and returns the minute at which that last changed. */
+  lastTransition(budget: ModelBudget): number {
+    const isOpen = this.statusOf(budget).disruptionsAllowed > 0;
+    if (this.transitions.get(budget.name)?.isOpen !== isOpen) this.transitions.set(budget.name, { isOpen, at: this.minute });
+    return this.transitions.get(budget.name)!.at;
+  }
+
+  evict(pod: ModelPod): EvictionOutcome {
+    if (pod.goneAt !== undefined) return { outcome: 'accepted' };
+    const code = this.webhooks.get(pod.app)?.(pod);
+    if (code !== undefined) return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
+    const budget = this.currentBudgets().find((each) => covers(each, pod));
+    const status = budget && this.statusOf(budget);
+    if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy)
+      return refusal(429, "Cannot evict pod as it would violate the pod's disruption budget.");
+    this.stop(pod);
+    return { outcome: 'accepted' };
+  }
+
+  reboot(name: string): void {
+    for (const pod of this.podsOn(name)) this.kill(pod);
+    this.bootsAt.set(name, this.minute + rebootMinutes);
+    this.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
+  }
+
+  tick(): void {
+    this.minute += 1;
+    for (const [name, at] of this.bootsAt) if (at === this.minute) this.setCondition(name, 'Ready', 'True', 'KubeletReady');
+    this.pods = this.pods.filter(({ goneAt = Infinity }) => goneAt > this.minute);
+    for (const reconcile of this.controllers) reconcile();
+    for (const pod of this.pods) if (pod.node === undefined) this.schedule(pod);
+    const budgets = this.currentBudgets();
+    for (const name of this.transitions.keys()) if (!budgets.some((each) => each.name === name)) this.transitions.delete(name);
+    for (const budget of budgets) this.lastTransition(budget);
+  }
+
+  /** Avoids soft taints, and then spreads the app. */
+  private schedule(pod: ModelPod): void {
+    const hasTaint = (name: string, effect: string): boolean =>
+      this.node(name).spec?.taints?.some((each) => each.effect === effect) === true;
+    const cost = (name: string): number =>
+      100 * Number(hasTaint(name, 'PreferNoSchedule')) + this.podsOn(name).filter(({ app }) => app === pod.app).length;
+    const [best] = (pod.tie ? [pod.home] : this.names)
+      .filter((name) => !this.isCordoned(name) && !this.isDown(name) && !hasTaint(name, 'NoSchedule'))
+      .filter((name) => !pod.isLarge || this.podsOn(name).filter(({ isLarge }) => isLarge).length < this.room)
+      .sort((a, b) => cost(a) - cost(b));
+    if (best !== undefined) Object.assign(pod, { node: best, readyAt: this.minute + (pod.start ?? 1) });
+  }
+}

@@ -1,0 +1,36 @@
+import { describe, expect, test } from '@jest/globals';
+import { kinds, loop } from '../src/drains/drivers.js';
+import { rollOut } from '../src/drains/roll-out.js';
+import { randomWorld } from '../src/drains/random-world.js';
+
+const day = 1440;
+const { DRAIN_SEED: first, DRAIN_SEEDS: count } = process.env;
+const isShort = first === undefined && count === undefined;
+
+const seeds = (from: number, length: number): number[] => Array.from({ length }, (_, index) => from + index);
+const loopFinishes = (seed: number): boolean => rollOut(randomWorld(seed).world, loop, day) <= day;
+
+test('the loop finishes in most clusters, but not in all', () => {
+  const { length } = seeds(1, 48).filter(loopFinishes);
+  expect(length).toBeGreaterThanOrEqual(32);
+  expect(length).toBeLessThan(48);
+});
+
+/** Between them, these have every behaviour. */
+const fixedSeeds = [4, 8, 11, 14, 15, 17, 18, 19, 21, 24, 25, 46];
+
+for (const seed of isShort ? fixedSeeds : seeds(Number(first ?? 1), Number(count ?? 1)).filter(loopFinishes))
+  describe(`seed ${seed}: ${randomWorld(seed).recipe.join('; ')}`, () => {
+    // To save time, the short form alternates between the limits.
+    const cases = Object.keys(kinds).flatMap((kind, index) =>
+      (isShort ? [1 + ((seed + index) % 2)] : [1, 2]).map((limit) => [kind, limit] as const),
+    );
+
+    test('the loop finishes', () => expect(loopFinishes(seed)).toBe(true));
+
+    test.each(cases)('%s finishes too and deletes no pod, with maxUnavailable %i', (kind, limit) => {
+      const { world } = randomWorld(seed);
+      const isFinished = Number.isFinite(rollOut(world, kinds[kind]!, 3 * day, limit));
+      expect({ isFinished, killed: world.killed }).toEqual({ isFinished: true, killed: [] });
+    });
+  });
