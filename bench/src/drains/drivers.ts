@@ -45,11 +45,11 @@ function runAgents(world: World): void {
   }
 }
 
-/** A person selects nodes in the loop's order, up to the limit. A node that is given back loses its label, so they select it again. */
+/** A person selects nodes in the loop's order, up to the limit. They select none twice. */
 function selectByHand(world: World, limit: number): void {
   for (const name of world.names.filter((each) => !world.isUpdated(each) || world.isCordoned(each)).slice(0, limit))
-    if (!world.bootsAt.has(name) && hasLabel(world, name, marks.candidate) && !hasLabel(world, name, marks.selected))
-      label(world, name, { [marks.selected]: 'true' });
+    if (hasLabel(world, name, marks.candidate) && !hasLabel(world, name, 'chosen'))
+      label(world, name, { [marks.selected]: 'true', chosen: 'true' });
 }
 
 const machines =

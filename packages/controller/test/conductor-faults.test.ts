@@ -16,7 +16,8 @@ const hasEnded = (): boolean => pool.end !== undefined;
 
 async function startRolling(): Promise<void> {
   await pool.start();
-  await pool.until(() => pool.applied.length > 0);
+  await pool.until(() => pool.selections.length > 0);
+  await pool.wait(15_000);
 }
 
 describe('an outage', () => {

@@ -139,13 +139,13 @@ describe('the cost follows the pool', () => {
     expect(pool.end).toBe('done');
   });
 
-  it('a finished node lists the pool once, to select the next', async () => {
+  it('the next node takes one list each for its cordon, its selection and the record of that', async () => {
     await pool.start();
     await pool.wait(5000);
     const requests: string[] = [];
     pool.cluster.onRequest(({ verb, resource }) => void (resource === 'nodes' && requests.push(verb)));
     pool.put('a', {}, 'UpdateSuccessful');
-    await pool.wait(60_000);
-    expect(requests).toEqual(['list', 'patch']);
+    await pool.wait(50_000);
+    expect(requests).toEqual(['list', 'patch', 'list', 'patch', 'list']);
   });
 });

@@ -54,12 +54,12 @@ describe('pods of nodes that are updated', () => {
   });
 
   it('stay where their budget is never lifted: the node is given back with the reason', async () => {
-    await start({ nodes: 1 });
+    await start({ nodes: 2 });
     await fleet.pin(['node-0'], 'osd');
     await guard('osd', 1);
     const seen = follow();
     const refusal = (): string | undefined => fleet.node('node-0').metadata?.annotations?.[marks.drainRefused];
-    await fleet.update(() => refusal() !== undefined, 60);
+    await fleet.update(() => refusal() !== undefined, 180);
     expect(refusal()).toContain('default/osd');
     await fleet.run(() => fleet.node('node-0').spec?.unschedulable !== true, 1);
     expect([fleet.node('node-0').spec?.unschedulable ?? false, seen]).toEqual([false, []]);

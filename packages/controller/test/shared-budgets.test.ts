@@ -8,6 +8,7 @@ afterEach(() => fleet.stop());
 /** Two members of a store, each with a disk on node-0. One may be away. */
 async function startWithStore(options: Partial<FleetOptions> = {}, nodeOfSecond = 'node-0'): Promise<void> {
   fleet = await startFleet({ nodes: 1, ...options });
+  fleet.cluster.store.put(resources.nodes, { metadata: { name: 'spare' } });
   for (const [index, nodeName] of ['node-0', nodeOfSecond].entries()) {
     const name = `data-${index}`;
     const nodeSelectorTerms = [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [nodeName] }] }];

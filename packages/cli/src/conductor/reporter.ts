@@ -69,9 +69,8 @@ export class Reporter {
   written({ purpose, object: { name } }: ConductorWrite, suffix = ''): void {
     if (purpose === 'select' || purpose === 'cordon') {
       this.running.add(name);
-      this.log(`node/${name} ${purpose === 'select' ? 'selected' : 'cordoned'}${suffix}`);
-      // A dry run ends with its first plan.
-      if (purpose === 'cordon' && suffix !== '') this.log(`node/${name} selected${suffix}`);
+      // A dry run ends with its first plan, so it names the outcome.
+      this.log(`node/${name} ${purpose === 'select' || suffix !== '' ? 'selected' : 'cordoned'}${suffix}`);
     } else if (purpose === 'give-back') {
       this.running.delete(name);
       this.log(`node/${name} uncordoned${suffix}`);

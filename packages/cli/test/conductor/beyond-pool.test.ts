@@ -30,16 +30,19 @@ function putStore(nodeNames: readonly string[]): void {
 }
 
 describe('a node whose drain can only end by force', () => {
-  beforeEach(() => putStore(['gpu-1', 'gpu-1']));
+  beforeEach(() => {
+    putStore(['gpu-1', 'gpu-1']);
+    shoot.cluster.store.put(resources.nodes, { metadata: { name: 'spare' } });
+  });
 
   it('is not selected, and explain says why', async () => {
     await shoot.run('roll gpu --yes', interruptAt('pool gpu:'));
     expect([shoot.selections, (await shoot.run('explain gpu-1')).stdout]).toEqual([[], expect.stringContaining('DRAIN_IMPOSSIBLE')]);
   });
 
-  it('goes unnoticed without the right to read volumes', async () => {
+  it('is tried, but not selected, without the right to read volumes', async () => {
     refuse('persistentvolumes');
-    expect([(await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([0, ['gpu-1']]);
+    expect([(await shoot.run('roll gpu --yes', interruptAt('node/gpu-1 waits: pod db/store-'))).code, shoot.selections]).toEqual([130, []]);
   });
 });
 

@@ -140,6 +140,7 @@ it('prints the hooks of a node, and nothing about checks that pass', async () =>
   expect(stdout.match(/(?<=Z )(?!pool).*\ba\b.*/g)).toEqual([
     'waiting: waiting for hook chat before a',
     'hook chat before node/a called: answered 200',
+    'node/a cordoned',
     'node/a selected',
     'waiting: waiting for hook chat after a',
     'hook chat after node/a called: answered 200',

@@ -21,7 +21,7 @@ async function withoutReader(line: string): Promise<unknown> {
 }
 
 it.each([
-  ['roll gpu --yes', 130, ['a']],
+  ['roll gpu --yes', 130, []],
   ['select a b c --yes', 0, ['a', 'b', 'c']],
   ['drain-check gpu --fail-on disrupts', 1, []],
   ['status --watch', 0, []],

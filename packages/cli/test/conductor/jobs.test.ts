@@ -34,11 +34,11 @@ async function stopped(signal: NodeJS.Signals): Promise<unknown> {
   return exit[0];
 }
 
-it('closes the node, and selects it once its job has ended', async () => {
+it('closes the node, and cordons it once its job has ended', async () => {
   const stdout = { write: (line: string) => line.includes(closing) && putJob('Succeeded') };
-  const atSelection: unknown[] = [];
-  shoot.onSelected = (name) => (atSelection.push(taints()), shoot.finish(name));
-  expect([(await shoot.run('roll gpu --yes', { stdout })).code, atSelection]).toEqual([0, [[dedicated, ownTaint]]]);
+  const atCordon: unknown[] = [];
+  shoot.cluster.onWrite(() => void (atCordon.length === 0 && shoot.node('a')?.spec?.unschedulable && atCordon.push(taints())));
+  expect([(await shoot.run('roll gpu --yes', { stdout })).code, atCordon]).toEqual([0, [[dedicated, ownTaint]]]);
 });
 
 it.each(['SIGINT', 'SIGTERM'] as const)('opens the node at %s', async (signal) => {

@@ -16,7 +16,7 @@ interface Printed {
 
 const manifests = (flags: string) => runCommand(`manifests conductor -o json ${flags}`.split(' '));
 
-it('grants one Lease and one ConfigMap by name, and creates nothing but Events', async () => {
+it('grants one Lease and one ConfigMap by name, and creates nothing but Events and evictions', async () => {
   const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu --window shoot')).stdout) as Printed;
   const rules = items.flatMap((item) => item.rules ?? []);
   expect(rules.map(({ verbs, resources, resourceNames = [] }) => [...verbs, ...resources, ...resourceNames].join(' '))).toEqual([
@@ -24,6 +24,7 @@ it('grants one Lease and one ConfigMap by name, and creates nothing but Events',
     'list watch pods',
     'list watch poddisruptionbudgets',
     'list watch persistentvolumes',
+    'create pods/eviction',
     'get patch leases inplace-conductor-gpu',
     'get configmaps shoot-info',
     'create patch events',
@@ -83,5 +84,6 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
   const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu')).stdout) as Printed;
   const expressions = items.flatMap(({ spec }) => spec?.validations ?? []).map(({ expression }) => expression);
   const allowed = expressions.flatMap((expression) => JSON.parse(/key in (\[.*?\])/.exec(expression)?.[1] ?? '[]') as string[]);
-  expect([code, written]).toEqual([0, new Set(allowed)]);
+  // No drain is given up here, and the fields of `spec` are no marks.
+  expect([code, new Set([...written, marks.drainRefused, 'taints', 'unschedulable'])]).toEqual([0, new Set(allowed)]);
 });

@@ -6,7 +6,7 @@ import { type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 describe('a key that has no effect for the conductor', () => {
   const options = { stdin: 'owner: me\ntaintAfterUpdate: false\n' };
-  const warning = 'owner has no effect: the conductor cordons no nodes; remove it from the policy\n';
+  const warning = 'owner has no effect: the conductor cordons under the name of its Lease; remove it from the policy\n';
 
   let shoot: ShootCluster;
   beforeEach(async () => void (shoot = await startShootCluster(['a'])));
@@ -43,4 +43,16 @@ it.each(policyFlags)('the help of --%s agrees with the schema of the policy', (f
   expect(deprecated).toBeUndefined();
   expect(description.split('Default: ')[1]).toContain(after ?? '');
   expect(values.filter((value) => !about.includes(value))).toEqual([]);
+});
+
+it.each([
+  ['roll gpu --yes', 'drainTimeout: 2h', 0, /^warning: drainTimeout lets a drain delete protected pods/],
+  ['roll gpu --yes', '{ drainTimeout: 2h, onDrainTimeout: wait }', 0, /^$/],
+  ['roll gpu --yes', 'drainPodSelector: none', 1, /POLICY_INVALID.*GEP-0031/s],
+  ['status', 'drainPodSelector: none', 1, /POLICY_INVALID.*GEP-0031/s],
+])('%s with the policy %s exits with %d', async (line, stdin, code, stderr) => {
+  const shoot = await startShootCluster(['a']);
+  const outcome = await shoot.run(`${line} --policy -`, { stdin });
+  await shoot.stop();
+  expect(outcome).toMatchObject({ code, stderr: expect.stringMatching(stderr) });
 });

@@ -15,11 +15,13 @@ it('updates one node after the other, with the expected end and the pods at risk
     code: 0,
     stderr: expect.stringMatching(/^warning: pod lab\/notebook on b .*\n$/),
     stdout: lines(
-      '2026-11-30T12:00:00Z node/a selected',
+      '2026-11-30T12:00:00Z node/a cordoned',
       '2026-11-30T12:00:00Z pool gpu: 0 of 2 nodes up to date, 1 away (limit 1); expected end 2026-11-30T12:20Z (in 20m)',
+      '2026-11-30T12:00:00Z node/a selected',
       '2026-11-30T12:00:00Z node/a updated in 0s',
-      '2026-11-30T12:00:00Z node/b selected',
+      '2026-11-30T12:00:00Z node/b cordoned',
       '2026-11-30T12:00:00Z pool gpu: 1 of 2 nodes up to date, 1 away (limit 1); expected end 2026-11-30T12:10Z (in 10m)',
+      '2026-11-30T12:00:00Z node/b selected',
       '2026-11-30T12:00:00Z node/b updated in 0s',
       '2026-11-30T12:00:00Z pool gpu: 2 of 2 nodes up to date, 0 away (limit 1)',
       'No node of pool gpu is waiting for an update.',
@@ -29,7 +31,7 @@ it('updates one node after the other, with the expected end and the pods at risk
 
 it('starts nothing after Ctrl-C, and the next call continues with the same soak', async () => {
   const interrupt = new AbortController();
-  shoot.cluster.onWrite(({ name }) => name === 'a' && interrupt.abort());
+  shoot.cluster.onWrite(() => shoot.selections.length > 0 && interrupt.abort());
   const first = await shoot.run('roll gpu --yes --soak 1h', { signal: interrupt.signal });
   expect(first).toMatchObject({ code: 130, stderr: expect.stringContaining('1 update will still finish: a.') });
   const second = await shoot.run('roll gpu --yes', interruptAt('lasts until 2026-11-30T13:00:00Z'));

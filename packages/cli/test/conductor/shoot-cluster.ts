@@ -1,4 +1,4 @@
-import { marks, type Node, resources } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { type Given, type Outcome, runCommand } from '../run-command.js';
 
@@ -43,8 +43,8 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
   });
   cluster.onWrite(({ after }) => {
     // The kubelet's part of an eviction.
-    const { name = '', namespace, deletionTimestamp } = after?.metadata ?? {};
-    if (after?.kind === 'Pod' && deletionTimestamp) queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+    const { name = '', namespace, deletionTimestamp } = (after as Pod | undefined)?.metadata ?? {};
+    if (namespace && deletionTimestamp) queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
   });
   return shoot;
 }

@@ -7,6 +7,7 @@ import {
   type ConductorSnapshot,
   type ConductorWrite,
   type EvictionAnswer,
+  readConductorRecord,
   withdrawalWrites,
 } from '@gardener-inplace/state-machine';
 import { find } from '../loop/live-nodes.js';
@@ -58,6 +59,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   const deniedAt = new Map<string, number>();
   const wasDenied: UnusedMarks['wasDenied'] = (purpose) => clock.monotonic() - (deniedAt.get(purpose) ?? -Infinity) < retryMilliseconds;
   let mayBeMarked = false;
+  let mayBeCordoned = false;
   let hasBegun = false;
   let review = { at: -Infinity, mayEvict: dryRun === 'client' };
 
@@ -75,14 +77,17 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   }
 
   return {
-    note({ nodes }, { writes }) {
+    note({ nodes, lease }, { writes, record }) {
+      // The Lease is never cached, but a cached node may not show its cordon yet.
+      const stored = readConductorRecord(lease);
+      mayBeCordoned =
+        [record, stored.ok ? stored.value : undefined].some((each) => each?.slots.some(({ isDraining }) => isDraining)) ||
+        writes.some(({ purpose }) => purpose === 'give-back');
       mayBeMarked ||=
-        writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage' || purpose === 'cordon') ||
+        writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage') ||
         nodes.some(
           ({ metadata, spec }) =>
-            metadata?.annotations?.[marks.stagingRequest] ??
-            metadata?.annotations?.[marks.drain] ??
-            spec?.taints?.some((taint) => taint?.key === marks.closed),
+            metadata?.annotations?.[marks.stagingRequest] ?? spec?.taints?.some((taint) => taint?.key === marks.closed),
         );
     },
     begin: () => void (hasBegun = true),
@@ -100,13 +105,16 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
       if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
         // Without an answer the conductor tries, because a drain can be called off and a selection cannot.
-        const missing = await missingAccess(target, [evictionRule]).catch(() => (isForbidden ? [evictionRule] : []));
+        // A server that has just restarted denies everything for a moment, so a right that was there has to be denied twice.
+        const missing = await missingAccess(target, [evictionRule], { clock, patienceMilliseconds: review.mayEvict ? 1 : 0 }).catch(
+          () => [],
+        );
         review = { at: clock.monotonic(), mayEvict: missing.length === 0 };
       }
       return review.mayEvict && !wasDenied('cordon');
     },
     async withdraw() {
-      if (!hasBegun || !mayBeMarked || dryRun !== undefined) return;
+      if (!hasBegun || !(mayBeMarked || mayBeCordoned) || dryRun !== undefined) return;
       const signal = AbortSignal.timeout(withdrawMilliseconds);
       let failure: string | undefined;
       for (let attempt = 0; attempt < attempts && !signal.aborted; attempt += 1) {
@@ -118,7 +126,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
         if (failure === undefined) return;
       }
       onWarning?.(
-        `nodes of pool ${pool} may still be cordoned, closed or asked to stage (${failure}); run again, or uncordon those that are not selected and remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
+        `nodes of pool ${pool} may still be closed, cordoned or asked to stage (${failure}); run again, or uncordon those that are not selected and remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
       );
     },
   };

@@ -39,7 +39,7 @@ export interface EvictionFacts {
   readonly volumes?: readonly PersistentVolume[] | undefined;
   /** The start of the node's drain, if it has begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
-  /** Whether a stated limit ends the node's drain. Only volumes then count against it. */
+  /** Whether a stated limit ends the node's drain. It overrides a budget that is used up, unless volumes are the cause. */
   readonly hasLimit?: (node: string) => boolean;
 }
 
@@ -81,12 +81,12 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     if (most === undefined) return eviction;
     const [node, siblings] = [byName.get(name) ?? {}, coveredOn(name).get(budget)!];
     const lacksHost = (each: Pod, away?: ReadonlySet<string>): boolean =>
-      hasLimit?.(name) !== true &&
       !toleratesCordon(each) &&
       !searches.some((hostsOf) => hostsOf(each).some((host) => host !== name && !away?.has(host))) &&
       !hasUnseenHosts(budget);
     const isStranded = (each: Pod, away?: ReadonlySet<string>): boolean =>
-      isReplaced(each) && (claimsOf(each).some((claim) => tiedClaims(node).has(claim)) || lacksHost(each, away));
+      isReplaced(each) &&
+      (claimsOf(each).some((claim) => tiedClaims(node).has(claim)) || (hasLimit?.(name) !== true && lacksHost(each, away)));
     const deadlock = (detail: string): DrainBlocker => ({
       code: 'IMPOSSIBLE_BUDGET',
       pod: podName(pod),
@@ -128,7 +128,7 @@ const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
   asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));
 
 /** Any other pod may end by itself, and then needs no replacement. */
-const isReplaced = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') === 'Always';
+export const isReplaced = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') === 'Always';
 
 /** The evictions that a budget allows when all its pods are healthy. Undefined if it has no current status, or is about to be replaced. */
 function mostAway(budget: PodDisruptionBudget): number | undefined {

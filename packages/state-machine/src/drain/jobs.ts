@@ -23,7 +23,7 @@ const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
 export const groupAnnotation = 'scheduling.k8s.io/group-name';
 
 /** The pods of virtual machines and of some storage systems are never restarted either, but they do not finish. */
-const finiteKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/;
+const finiteKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/i;
 
 /** The job that a pod belongs to. */
 export interface JobOfPod {

@@ -80,7 +80,7 @@ export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
 interface Standstill {
   /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
   readonly passed: readonly Pod[];
-  /** Pods that are said to be moving are asked too, and nothing limits the evictions. */
+  /** Pods that are said to be moving are asked too, no limit applies, and critical pods do not wait for volumes. */
   readonly asksAll: boolean;
 }
 
@@ -99,7 +99,8 @@ export function planDrain(input: DrainInput, { passed, asksAll }: Standstill = {
   if (remaining.length === 0) return { ...nothing, isDrained: volumes.length === 0 };
 
   const first = remaining.filter((pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))));
-  const areOthersLeft = volumes.length > 0 || pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
+  const areOthersLeft =
+    (volumes.length > 0 && !asksAll) || pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
   const steps = [...remaining.filter((pod) => !isCritical(pod)), ...remaining.filter(isCritical)].map(
     (pod) => [pod, stepFor(pod, input, first, areOthersLeft, asksAll)] as const,
   );

@@ -1,7 +1,7 @@
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './decode.js';
-import { conductorPrefix, type Obstacle } from './drain-note.js';
+import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';
 import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
 import {
@@ -109,9 +109,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'count rejection': (draft, found) => {
     draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);
   },
-  cordon: (draft, found, { owner }) => {
+  cordon: (draft, found, { owner }, node) => {
     // An existing cordon belongs to someone else, and stays after the update. A conductor hands its own over with the node.
-    if (found.cordoned && !isCordonOfMachineController(found) && !found.cordonOwner?.startsWith(conductorPrefix)) return;
+    if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
   },
@@ -201,6 +201,12 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   },
   'written by its actor': () => undefined,
 };
+
+/** A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A later cordon is not its own. */
+const isCordonOfConductor = (node: Node, found: NodeMarks): boolean =>
+  found.cordonOwner?.startsWith(conductorPrefix) === true &&
+  ((drainNoteOf(node).handedOver ?? found).reasonSince === found.reasonSince ||
+    isCordonOfMachineController({ ...found, cordonOwner: undefined }));
 
 /** With these reasons, machine controllers leave a node alone unless it has the selected label. */
 const isWaiting: ReadonlySet<string> = new Set(['CandidateForUpdate', 'UpdateSuccessful']);

@@ -73,7 +73,7 @@ describe('a critical pod', () => {
 
   it.each<[string, number, readonly Pod[], Facts, string]>([
     ['waits for the volumes of the others', 1, [store], inUse, ''],
-    ['does not wait for them for ever', 123, [store], inUse, 'evict store'],
+    ['does not wait for them for ever', 30, [store], inUse, 'evict store'],
     ['stays while a budget keeps another pod', 10, [guardedApp, osd], { budgets: closedSince }, 'evict app'],
     ['passes it after half an hour', 30, [guardedApp, osd], { budgets: closedSince }, 'evict app, evict osd'],
     ['waits a minute for a pod whose budget is closed', 0.5, [guardedApp, osd], { budgets: [budget({ most: 0 })] }, 'evict app'],

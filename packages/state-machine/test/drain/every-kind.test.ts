@@ -4,7 +4,7 @@ import { describe, expect, it } from '@jest/globals';
 import { checkDrain, checkPolicy, holdPatch, podsToDrain, type PoolPolicy, withdrawalWrites } from '../../src/index.js';
 import type { Conducted } from '../stories/gardener-pools.js';
 import { type Kind, kinds } from '../stories/kinds.js';
-import { first, podOf, ready, type Rollout, second, third } from '../stories/world.js';
+import { first, notReady, podOf, ready, type Rollout, second, third } from '../stories/world.js';
 
 const everyKind = Object.keys(kinds) as Kind[];
 const draining = everyKind.filter((kind) => kind !== 'selecting conductor');
@@ -87,11 +87,27 @@ describe.each(draining)('%s', (kind) => {
     expect([statesAfter(pool, 0, 121)[1], pool.drained().length]).toEqual([state, forced]);
   });
 
+  it('waits twice as long for a job that has landed since the node was given back', () => {
+    const job = (name: string): Pod => {
+      const pod = replica(name, first, { restartPolicy: 'Never' });
+      return { ...pod, metadata: { ...pod.metadata, creationTimestamp: pool.time() } };
+    };
+    const pool = poolOf(kind, []);
+    expect(statesAfter(Object.assign(pool, { pods: [job('vm1')] }), 0, 121)).toEqual(['away 1', '']);
+    expect(statesAfter(Object.assign(pool, { pods: [job('vm2')] }), 30, 240, 1)).toEqual(['away 1', 'away 1', '']);
+  });
+
+  it.each<PoolPolicy>([{}, { drainTimeout: '2h' }])('leaves a single node with a closed budget alone under %j', (policy) => {
+    const closed = { ...budget(1), status: { ...budget(1).status, desiredHealthy: 1, disruptionsAllowed: 0 } };
+    const pool = Object.assign(poolOf(kind, [replica('web'), replica('shop')], policy), { budgets: [closed] });
+    expect([pool.stateAfter(0), Object.assign(pool, { otherNodes: [spare()] }).stateAfter(0)]).toEqual(['', 'away 1']);
+  });
+
   it('skips the nodes behind the same obstacle, and goes on as soon as it has gone', () => {
     const pool = poolOf(kind, [replica('vm1'), replica('vm2', second)], {}, 3);
     expect(statesAfter(pool, 0, 121)).toEqual(['away 1', 'away 3']);
     pool.update(third);
-    expect([pool.state(), leave(leave(pool, 'vm1'), 'vm2').stateAfter(0)]).toEqual(['', 'away 2']);
+    expect([pool.state(), leave(leave(pool, 'vm1'), 'vm2').stateAfter(0)]).toEqual(['', 'away 1']);
   });
 
   it.each<[string, (pool: Rollout) => unknown]>([
@@ -214,6 +230,7 @@ describe('a conductor in the middle of its drain', () => {
   it.each<[string, (pool: Conducted) => unknown]>([
     ['it stops', (pool) => pool.send(withdrawalWrites(pool.snapshot()))],
     ['the node is held', (pool) => pool.change(first, holdPatch({})).after(0)],
+    ['the node stays unreachable', (pool) => pool.change(first, notReady).after(121)],
     ['the change is reverted', (pool) => pool.change(first, { metadata: { labels: { [marks.candidate]: null } } }).after(0)],
     ['the node leaves the pool', (pool) => pool.change(first, { metadata: { labels: pool.labels('cpu') } }).after(0)],
   ])('gives the node back if %s', (_, happens) => {
@@ -250,4 +267,14 @@ describe('a conductor in the middle of its drain', () => {
     Object.assign(pool, { evictions: undefined, minute: 1 }).step();
     expect([pool.state(), pool.plan().warnings?.map(({ code }) => code)]).toEqual(['', ['SELECTS_ONLY']]);
   });
+});
+
+it.each([
+  ['lifts the cordon that a conductor has handed over', {}, ''],
+  ["keeps a person's cordon beside the stale name of a conductor", { reasonSince: '2026-01-01T00:00:00Z' }, 'away 1'],
+])('the controller %s', (_, handedOver, state) => {
+  const annotations = { [marks.cordonOwner]: 'inplace-conductor-gpu', [marks.drain]: JSON.stringify({ handedOver }) };
+  const pool = poolOf('manual Machines', []).change(first, { metadata: { annotations }, spec: { unschedulable: true } });
+  pool.update(first);
+  expect(pool.state()).toBe(state);
 });

@@ -48,7 +48,8 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
   // Not at once, because a conductor that may evict could be at work, and would cordon it again.
   if (cluster.evictions === undefined) return Date.parse(now) < Date.parse(since) + minute ? [] : releaseWrites(each, view.owner);
 
-  const { plan, setback, isGuarded, before, after } = drainOf(rollout, each)!;
+  const { plan, setback, isGuarded, deadline, before, after } = drainOf(rollout, each)!;
+  if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
   if (setback !== undefined) {
     const { message, obstacle } = setback;
     const annotations = {

@@ -39,10 +39,16 @@ import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './write
  * for (const write of plan.writes) await send(write);
  */
 export function planConductor(
+  snapshot: ConductorSnapshot & { readonly evictions?: undefined },
+  policy: PoolPolicy,
+  time: string | Date,
+): ConductorPlan;
+export function planConductor(
   snapshot: DrainingSnapshot & Required<Pick<DrainingSnapshot, 'evictions'>>,
   policy: PoolPolicy,
   time: string | Date,
 ): DrainingPlan;
+// `Parameters` and `ReturnType` take the last signature.
 export function planConductor(snapshot: ConductorSnapshot, policy: PoolPolicy, time: string | Date): ConductorPlan;
 export function planConductor(snapshot: DrainingSnapshot, policy: PoolPolicy, time: string | Date): DrainingPlan {
   const abilities = { stages: snapshot?.isStagingDenied !== true, drains: snapshot?.evictions !== undefined };

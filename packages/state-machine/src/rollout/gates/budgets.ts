@@ -3,6 +3,7 @@ import { causeOf, exhaustedSince, isUnready, lastingRefusal } from '../../drain/
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { drainNoteOf } from '../../node/drain-note.js';
 import { lastUpdateTimes, refusalOf, updateTimes } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, memoized } from '../../objects/helpers.js';
@@ -110,10 +111,12 @@ export function mayTry(rollout: RolloutContext): boolean {
 /** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */
 export function fitting<N extends RolloutNode>(rollout: RolloutContext, nodes: readonly N[], take: (each: N) => boolean = () => true): N[] {
   const reservations = rollout.disruptions.reservations();
-  // Nodes that were given back go after all others, the longest rested first.
   const ranked = nodes.map((each) => {
-    const resists = goesLast(rollout, each) !== undefined;
-    return { each, resists, rank: Date.parse(refusalOf(each.node)?.at ?? '') || Number(resists) };
+    const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
+    // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is nearly empty, and gets one turn ahead.
+    const isFreed =
+      !resists && refusal?.count === 1 && drainNoteOf(each.node).obstacle && !rollout.setbacks().some(({ name }) => name === each.name);
+    return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
   });
   const taken: N[] = [];
   for (const { each, resists } of ranked.sort((a, b) => a.rank - b.rank)) {

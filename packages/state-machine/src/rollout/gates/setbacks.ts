@@ -110,7 +110,11 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
   // The first node is nearly empty already, so it takes the next turns too. After those, the budget may open for another node.
   const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
-    obstacle?.budget !== undefined && count < 3 && !refusalOf(each.node) && !isByPerson(member) && !rollout.obstacleOf(member);
+    obstacle?.budget !== undefined &&
+    count < 3 &&
+    !refusalOf(each.node) &&
+    (member.marks.selected || !isByPerson(member)) &&
+    !rollout.obstacleOf(member);
   const isOpen = (setback: Setback): boolean => setback.obstacle?.room !== undefined || rests(setback) || keepsTurn(setback);
   const found = rollout.setbacks().find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
   if (found === undefined) return undefined;

@@ -1,6 +1,7 @@
 import { type Condition, isRecord, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drain/budgets.js';
 import { decodeNode } from '../../node/decode.js';
+import { conductorPrefix } from '../../node/drain-note.js';
 import { holdsSlot } from '../../node/phase.js';
 import { problemConditionsOf } from '../../node/taints.js';
 import { type Blocker, type BlockerCode, withFacts } from '../../objects/blocker.js';
@@ -132,7 +133,7 @@ const renaming = (twin: Twin | undefined): readonly string[] =>
 function cordon(node: Node): readonly string[] {
   if (node.spec?.unschedulable !== true) return [];
   const { phase, marks: found } = decodeNode(node);
-  if (holdsSlot(phase)) return [];
+  if (holdsSlot(phase) || found.cordonOwner?.startsWith(conductorPrefix)) return [];
   const entries: unknown = node.metadata?.managedFields;
   const entry: unknown = (Array.isArray(entries) ? entries : []).find((each) => fieldAt(each, 'fieldsV1', 'f:spec', 'f:unschedulable'));
   const manager = fieldAt(entry, 'manager');

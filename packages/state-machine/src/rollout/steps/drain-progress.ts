@@ -1,9 +1,12 @@
 // Whether a drain gets anywhere: its clock, the pods that are stuck, and the note that keeps both on the node.
 import { marks, type Pod } from '@gardener-inplace/api';
 import { causeOf } from '../../drain/budgets.js';
+import { isReplaced } from '../../drain/evictions.js';
 import { evictionIntervalMilliseconds } from '../../drain/force.js';
 import { whyLeaving } from '../../drain/plan.js';
+import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { type DrainNote, drainNoteOf } from '../../node/drain-note.js';
+import { refusalOf } from '../../node/history.js';
 import { annotateNode } from '../../node/patch.js';
 import { countOf, isTerminating, own, podName } from '../../objects/helpers.js';
 import { minute, timeoutOf } from '../../objects/time.js';
@@ -28,7 +31,15 @@ export function clockOf({ cluster, policy, rules, now }: RolloutContext, each: R
   const steps = 2 * remaining.length - countOf(remaining, isTerminating);
   const isAhead = !isForced && steps < (note.steps ?? Infinity);
   const progressAt = isAhead && note.steps !== undefined ? time : notedAt;
-  const deadline = Math.min(progressAt + patience, windowEnd);
+  // Jobs that outlast the default would take turns on the node for ever, since a new one lands whenever it is given back.
+  const { at = '', count = 0 } = refusalOf(each.node) ?? {};
+  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
+  const hasNewJob =
+    isDefault &&
+    remaining.some(
+      (pod) => !isReplaced(pod) && Date.parse(pod.metadata?.creationTimestamp ?? '') >= Date.parse(at) - clocksDifferByMilliseconds,
+    );
+  const deadline = Math.min(progressAt + patience * (hasNewJob ? 2 ** Math.min(count, 3) : 1), windowEnd);
   return { time, begun, note, timeout, windowEnd, notedAt, isForced, steps, isAhead, progressAt, deadline };
 }
 

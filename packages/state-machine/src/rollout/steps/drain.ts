@@ -1,5 +1,5 @@
 // The drain of one node, for every kind of pool: ask every pod, keep asking while that gets somewhere, and delete only on request.
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import type { Node, Pod } from '@gardener-inplace/api';
 import { drainLimits, evictionIntervalMilliseconds, forceReason, hasDrainLimit, isUnreachable } from '../../drain/force.js';
 import { lastingBlocker } from '../../drain/override.js';
 import { type DrainPlan, isLeftForLast, planDrain, whyLeaving } from '../../drain/plan.js';

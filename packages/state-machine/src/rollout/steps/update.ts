@@ -26,8 +26,11 @@ export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
     const { plan, setback } = drainOf(rollout, each) ?? {};
-    const decision = setback && transition(rollout, each, ['give-up', 'drain-given-up'], setback);
-    return decision && { ...decision, why: `${plan?.givenUp}; ${decision.why}` };
+    if (setback === undefined) return undefined;
+    const { why, then } = transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
+    // A person's selection stays, so that the node gets its next turn like any other.
+    const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
+    return decide('give-up', `Node/${each.name}`, `${plan?.givenUp}; ${why}`, markNode(rollout, each, effects, setback));
   });
 
 export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
