@@ -1,6 +1,8 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
+const drainMarks = [marks.cordonOwner, marks.drain, marks.drainRefused];
+
 /** The conductor's labels and annotations on a Node: the selection, its drain, the request to stage, and a canary's protection. */
 const ownMarks = {
   labels: [marks.selected],
@@ -9,9 +11,7 @@ const ownMarks = {
     marks.autoscalerPrevious,
     'inplace.gardener.cloud/canary-protection',
     marks.stagingRequest,
-    marks.cordonOwner,
-    marks.drain,
-    marks.drainRefused,
+    ...drainMarks,
   ],
 };
 
@@ -76,7 +76,12 @@ function onlyOwnCordon(owner: string): object {
 /** A node that has left the pool while it was closed or cordoned may still be given back. */
 function onlyOwnPool(pool: string, owner: string): object {
   const isClosed = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
-  const isGivenBack = [isReleased(owner), isUnchanged('metadata.labels'), isUnchanged('spec.taints')];
+  const onlyDrainMarks = unchangedExcept(
+    fieldOf('object', 'metadata.annotations'),
+    fieldOf('oldObject', 'metadata.annotations'),
+    `key in ${JSON.stringify(drainMarks)}`,
+  );
+  const isGivenBack = [isReleased(owner), onlyDrainMarks, isUnchanged('metadata.labels'), isUnchanged('spec.taints')];
   const isOpened = [isClosed('oldObject'), `!${isClosed('object')}`, isUnchanged('metadata.labels'), isUnchanged('metadata.annotations')];
   return refusing(
     `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
