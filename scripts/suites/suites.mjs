@@ -72,7 +72,7 @@ export const suites = [
   {
     name: 'e2e',
     after: '`declared-features`, `admission`, `simulation`, checks',
-    command: 'npm run e2e -- declared-features manifests webhook-down prometheus helm-wait life --require',
+    command: 'npm run e2e -- declared-features manifests webhook-down drain prometheus helm-wait life --require',
     builds: [controlPlane],
   },
   {

@@ -1,5 +1,6 @@
 import type { Story } from '../checks/check.js';
 import { declaredFeatures } from './declared-features/suite.js';
+import { drain } from './drain/suite.js';
 import { helmWait } from './helm-wait.js';
 import { image } from './image/suite.js';
 import { kubeadm } from './kubeadm/suite.js';
@@ -15,6 +16,7 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'declared-features', story: declaredFeatures, minutes: 20 },
   { name: 'manifests', story: manifests, minutes: 20 },
   { name: 'webhook-down', story: webhookDown, minutes: 20 },
+  { name: 'drain', story: drain, minutes: 20 },
   { name: 'prometheus', story: prometheusChecks, minutes: 20 },
   { name: 'helm-wait', story: helmWait, minutes: 20 },
   { name: 'image', story: image, minutes: 60 },

@@ -9,6 +9,7 @@ import { parse, stringify } from 'yaml';
 import type { Check } from '../../checks/check.js';
 import { run } from '../real-node/parts/run.js';
 import { eventually, unless } from '../../checks/eventually.js';
+import { cordonCheck, evictionCheck } from './conductor-drain.js';
 import { type Installer, namespace } from './install.js';
 
 const pools = ['gpu', 'storage'];
@@ -40,7 +41,7 @@ const refusals: readonly (readonly [string, object, string])[] = [
   ['gpu-1', annotations({ [marks.autoscalerScaleDownDisabledByUs]: 'true' }), 'only the annotations'],
   ['gpu-2', annotations({ note: 'changed' }), 'only the annotations'],
   ['gpu-2', { metadata: { annotations: null } }, 'only the annotations'],
-  ['gpu-1', { spec: { unschedulable: true } }, 'not change spec'],
+  ['gpu-1', { spec: { unschedulable: true } }, 'cordon only candidates'],
   ['gpu-1', { spec: { taints: [{ key: 'team', effect: 'NoExecute' }] } }, 'not change spec'],
   ['gpu-2', { spec: { taints: null } }, 'not change spec'],
   ['gpu-1', taints({ ...closing, effect: 'NoExecute' }), 'not change spec'],
@@ -107,7 +108,8 @@ export async function finishUpdate(client: KubeClient, name: string): Promise<vo
   const success = { type: marks.inPlaceCondition, status: 'True', reason: 'UpdateSuccessful', lastTransitionTime: new Date() };
   const status = { conditions: [ready, success] };
   await client.patch(resources.nodes, { name }, { type: 'merge', body: { status } }, { subresource: 'status' });
-  await client.patch(resources.nodes, { name }, { type: 'merge', body: labels({ [marks.selected]: null, [marks.candidate]: null }) });
+  const body = { ...labels({ [marks.selected]: null, [marks.candidate]: null }), spec: { unschedulable: null } };
+  await client.patch(resources.nodes, { name }, { type: 'merge', body });
 }
 
 /** Installs two conductors side by side, and runs them with the tokens of their service accounts. */
@@ -142,6 +144,8 @@ export async function* conductorChecks(controlPlane: ControlPlane, installer: In
     }
     return { problems, figures: `${refusals.length} patches refused` };
   });
+  yield await cordonCheck(administrator, conductor);
+  yield await evictionCheck(administrator, conductor);
 
   await kubectl('create serviceaccount inplace-conductor-gpu -n default');
   await kubectl('create clusterrolebinding namesake --clusterrole=inplace-conductor-gpu --serviceaccount=default:inplace-conductor-gpu');
@@ -183,7 +187,17 @@ function nodes(): readonly Node[] {
       { metadata, spec: { taints: [dedicated] }, status },
     ];
   });
-  return [...candidates, { metadata: { name: 'bare' }, status }, { metadata: { name: 'left' }, spec: { taints: [closing] }, status }];
+  const cordoned = {
+    metadata: { name: 'left-cordoned', annotations: { [marks.cordonOwner]: closing.value } },
+    spec: { unschedulable: true, taints: [closing] },
+    status,
+  };
+  return [
+    ...candidates,
+    cordoned,
+    { metadata: { name: 'bare' }, status },
+    { metadata: { name: 'left' }, spec: { taints: [closing] }, status },
+  ];
 }
 
 /** Plays machine-controller-manager, which updates each selected node, until the conductors have ended. */
@@ -193,10 +207,13 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
     found.flatMap(({ metadata }) => (metadata?.[map]?.[key] === undefined ? [] : (metadata.name ?? [])));
   const canaries = new Set<string>();
   const isClosed = ({ spec }: Node): boolean => spec?.taints?.some(({ key }) => key === marks.closed) === true;
+  const undrained = new Set<string>();
+  const isOpen = ({ spec }: Node): boolean => spec?.unschedulable !== true;
   let hasJob = true;
   while ((await Promise.race([rolling, sleep(100)])) === undefined) {
     const found = await list();
     for (const name of namesOf(found, 'annotations', protection)) canaries.add(name);
+    for (const name of namesOf(found.filter(isOpen), 'labels', marks.selected)) undrained.add(name);
     if (hasJob && found.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))) {
       await client.delete(resources.pods, { namespace: 'default', name: job.metadata.name }, { gracePeriodSeconds: 0 });
       hasJob = false;
@@ -208,6 +225,9 @@ async function rolloutCheck(client: KubeClient, rolling: Promise<readonly Promis
     ...(await rolling).flatMap((result) => (result.status === 'rejected' ? String(result.reason).split('\n') : [])),
     ...namesOf(found, 'labels', marks.candidate).map((name) => `${name} was not updated`),
     ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map((name) => `${name} is still protected`),
+    ...[...undrained].map((name) => `${name} was selected without a cordon`),
+    ...[marks.cordonOwner, marks.drain].flatMap((mark) => namesOf(found, 'annotations', mark).map((name) => `${name} still has ${mark}`)),
+    ...unless(found.every(isOpen), 'a node is still cordoned'),
     ...unless(!found.some(isClosed), 'a node is still closed'),
     ...unless(canaries.size === pools.length, `protected canaries: ${[...canaries].join(', ')}`),
   ];

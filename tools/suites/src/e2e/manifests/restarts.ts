@@ -49,7 +49,7 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
       }
     }
     const problemsOf = ({ code, output }: (typeof all)[number], expected: readonly string[]): readonly string[] => {
-      const refusals = output.split('\n').filter((line) => line.includes('may not'));
+      const refusals = output.split('\n').filter((line) => /may not|only selects/.test(line));
       const isSaidOnce = refusals.length === expected.length && expected.every((text, at) => refusals[at]?.includes(text));
       const isFine = code === 0 && output.match(/ selected$/gm)?.length === size && output.includes('; retrying') && isSaidOnce;
       return isFine ? [] : [`exit code ${code}`, ...output.split('\n')];
@@ -66,7 +66,11 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
     };
     yield {
       title: 'conductor: so it does under the manifests of 1330c7a, and says once what it may not do',
-      problems: problemsOf(rolls.old, ['may not record Events in default and kube-system', 'may not list PersistentVolumes']),
+      problems: problemsOf(rolls.old, [
+        'may not record Events in default and kube-system',
+        'may not list PersistentVolumes',
+        'only selects nodes',
+      ]),
     };
   } finally {
     for (const { child } of all) child.kill('SIGKILL');
