@@ -9,10 +9,16 @@ const namespace = 'default';
 /** The name of the storage pod on a node, and of its budget. */
 export const storageOn = (node: string): string => `storage-${node}`;
 
-/** The names of the pods on a node, sorted. */
+/** A conductor leaves its own pod to machine-controller-manager. That pod has no volume, so the storage does not wait for it. */
+export const isConductorPod = (name: string): boolean => name.startsWith('inplace-conductor-');
+
+/** The sorted names of the pods on a node, without a conductor's. */
 export async function podsOn(client: KubeClient, node: string): Promise<readonly string[]> {
   const { items } = await client.list<Pod>(resources.pods, { fieldSelector: `spec.nodeName=${node}` });
-  return items.map(({ metadata }) => metadata?.name ?? '').sort();
+  return items
+    .map(({ metadata }) => metadata?.name ?? '')
+    .filter((name) => !isConductorPod(name))
+    .sort();
 }
 
 /** A pod of an operator, which is not replaced. A ConfigMap stands in for the custom resource that owns it. */

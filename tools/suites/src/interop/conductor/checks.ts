@@ -66,12 +66,13 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
 }
 
 async function* acts(stage: Stage, storage: Storage, conductors: Conductors, observer: Observer): AsyncIterable<Check> {
-  const { selections, returns } = observer;
+  const { cordons, selections, returns } = observer;
   /** Each of the two conductors asks at least twice more. */
-  async function* staysClosed(title: string, selected: number): AsyncIterable<Check> {
+  async function* staysClosed(title: string, started: number): AsyncIterable<Check> {
     const enough = storage.refusals + 6;
     yield await soon('the check keeps failing', () => storage.refusals >= enough);
-    yield { title, problems: unless(selections.length === selected, `${selections.length} nodes were selected`) };
+    const found = `${cordons.length} nodes were cordoned and ${selections.length} selected`;
+    yield { title, problems: unless(cordons.length === started && selections.length === started, found) };
   }
   const timeOf = (node: string, event: string): number =>
     storage.hooks.find((each) => each.node === node && each.event === event)?.at ?? NaN;
@@ -90,11 +91,14 @@ async function* acts(stage: Stage, storage: Storage, conductors: Conductors, obs
   yield await restCheck('every node is updated and clean', stage.landscape.clusters, [manual], limitSeconds);
 
   yield {
-    title: 'each node was selected once, between its hooks',
+    title: 'each node was cordoned and selected once, between its hooks',
     figures: `${storage.hooks.length} calls`,
     problems: [
       ...unless(selections.length === size, `${selections.length} selections`),
-      ...selections.flatMap(({ node, at }) => unless(timeOf(node, 'before') <= at && at <= timeOf(node, 'updated'), `not so for ${node}`)),
+      ...unless(cordons.length === size, `${cordons.length} cordons`),
+      ...[...cordons, ...selections].flatMap(({ node, at }) =>
+        unless(timeOf(node, 'before') <= at && at <= timeOf(node, 'updated'), `not so for ${node}`),
+      ),
     ],
   };
   const output = await conductors.output();

@@ -11,6 +11,7 @@ import { restCheck } from '../scenes/rest.js';
 import { changeCheck } from '../scenes/rollout.js';
 import type { Stage } from '../scenes/stage.js';
 import { type Conductors, startConductors } from './conductors.js';
+import { followHandOvers } from './hand-overs.js';
 import { killAtMoments } from './kills.js';
 import { isAway, isWaiting, labelOf, nameOf, type Observer, startObserver } from './observer.js';
 
@@ -46,17 +47,23 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
     '--window=shoot',
   ]);
   const observer = await startObserver(landscape.clusters.target.client, ending.signal);
+  const handOverCheck = await followHandOvers(landscape.clusters, ending.signal);
   const kills = killAtMoments(conductors, observer, () => Date.now() > window.endsAt, ending.signal);
   try {
     for await (const check of acts({ stage, observer, conductors, window })) {
       yield check;
       if (check.problems.length > 0) break;
     }
+    yield await handOverCheck();
     const [most, { length: selections }] = [observer.mostAway(), observer.selections];
     const errors = (await conductors.output()).split('\n').filter((line) => line.startsWith('error'));
-    yield { title: 'both conductors were killed at ten moments', problems: kills.missed().map((moment) => `not while ${moment}`) };
+    yield { title: 'both conductors were killed at eleven moments', problems: kills.missed().map((moment) => `not while ${moment}`) };
     yield { title: `the limit of ${limit} was reached and never exceeded`, problems: unless(most.length === limit, most.join(', ')) };
     yield { title: 'each node was selected once', problems: unless(selections === size, `${selections} selections`) };
+    yield {
+      title: 'each node was cordoned once',
+      problems: unless(observer.cordons.length === size, `${observer.cordons.length} cordons`),
+    };
     yield { title: 'the rights in the manifests were enough', problems: errors };
   } finally {
     ending.abort();
@@ -69,7 +76,7 @@ export const soon = (title: string, holds: () => boolean | Promise<boolean>): Pr
 
 async function* acts(cast: Cast): AsyncIterable<Check> {
   const { stage, observer, conductors } = cast;
-  const { selections, returns } = observer;
+  const { cordons, returns } = observer;
   const hasPrinted = async (text: string): Promise<boolean> => (await conductors.output()).includes(text);
   const [held = ''] = observer.nodes().map(nameOf).sort();
   yield await ownerRuns(stage, ['hold', held, '--until', '1d', '--reason', 'exam']);
@@ -79,8 +86,8 @@ async function* acts(cast: Cast): AsyncIterable<Check> {
   const failing = observer.nodes().filter(isWaiting).map(nameOf).sort()[1] ?? '';
   const refusal = join(stage.landscape.directory, 'machines', failing, 'run/refuse-update');
   await writeFile(refusal, '');
-  yield await soon('more nodes follow', () => selections.length > 1);
-  const soaked = ((selections[1]?.at ?? 0) - (returns[0]?.at ?? 0)) / 1000;
+  yield await soon('more nodes follow', () => cordons.length > 1);
+  const soaked = ((cordons[1]?.at ?? 0) - (returns[0]?.at ?? 0)) / 1000;
   yield { title: 'the canary soaked first', figures: `${soaked.toFixed(0)} s`, problems: unless(soaked >= soakSeconds, 'too short') };
 
   yield await soon('a node fails, and the conductors say so', () => hasPrinted(`node/${failing} failed`));
@@ -100,7 +107,8 @@ async function* closeWindow(cast: Cast): AsyncIterable<Check> {
   const { observer, conductors } = cast;
   await endWindowIn(cast, 8000);
   await setTimeout(8000);
-  const before = observer.selections.length;
+  // A drain that has begun may still end in a selection.
+  const begun = observer.cordons.map(({ node }) => node);
   const isQuiet = (): boolean => observer.nodes().every((node) => !isAway(node) || labelOf(node, marks.updateResult) === 'failed');
   yield await soon(
     'the window closes, and running updates finish',
@@ -108,7 +116,10 @@ async function* closeWindow(cast: Cast): AsyncIterable<Check> {
   );
   await setTimeout(15_000);
   const waiting = observer.nodes().filter(isWaiting).length;
-  const late = observer.selections.slice(before).map(({ node }) => `${node} was selected`);
+  const late = [
+    ...observer.cordons.slice(begun.length).map(({ node }) => `${node} was cordoned`),
+    ...observer.selections.flatMap(({ node }) => unless(begun.includes(node), `${node} was selected`)),
+  ];
   yield {
     title: 'no node starts while it is closed',
     figures: `${waiting} wait`,

@@ -21,9 +21,10 @@ interface Deployment extends KubeObject {
 }
 
 const namespace = 'default';
-const user = `system:serviceaccount:${namespace}:inplace-conductor-${manual}`;
+export const conductorUser = `system:serviceaccount:${namespace}:inplace-conductor-${manual}`;
 
-export async function startConductors(landscape: Landscape, policyFlags: readonly string[]): Promise<Conductors> {
+/** Applies the manifests, and returns the arguments with which their Deployment would run. */
+export async function installConductor(landscape: Landscape, policyFlags: readonly string[]): Promise<readonly string[]> {
   const { programs, directory, clusters } = landscape;
   const flags = ['--pools', manual, '-n', namespace, '--image', 'registry.example.com/inplace:1', '-o', 'json', ...policyFlags];
   const printed = await programs.run(programOf('cli'), ['manifests', 'conductor', ...flags]);
@@ -36,12 +37,16 @@ export async function startConductors(landscape: Landscape, policyFlags: readonl
   const [{ command }] = (objectOf('Deployment') as Deployment).spec.template.spec.containers;
   const kubeconfig = join(directory, 'conductor.kubeconfig');
   await writeFile(join(directory, 'config.yaml'), data['config.yaml']);
-  await writeFile(kubeconfig, await clusters.target.controlPlane.kubeconfigFor({ user, groups: [] }), { mode: 0o600 });
-  // Both run on this host, so they cannot open the same probe port.
+  await writeFile(kubeconfig, await clusters.target.controlPlane.kubeconfigFor({ user: conductorUser, groups: [] }), { mode: 0o600 });
+  // All run on this host, so they cannot open the same probe port.
   const args = command.slice(1).filter((word) => !word.startsWith('--probe-port'));
-  const words = [...args.map((word) => word.replace('/etc/gardener-inplace', directory)), '--kubeconfig', kubeconfig];
+  return [...args.map((word) => word.replace('/etc/gardener-inplace', directory)), '--kubeconfig', kubeconfig];
+}
 
-  const stopDelaying = await delaySelections(landscape);
+export async function startConductors(landscape: Landscape, policyFlags: readonly string[]): Promise<Conductors> {
+  const { programs, directory } = landscape;
+  const words = await installConductor(landscape, policyFlags);
+  const stopDelaying = await delayNodeWrites(landscape);
   const logs = [1, 2].map((number) => join(directory, `conductor-${number}.log`));
   const start = (): readonly Program[] => logs.map((log) => programs.start(programOf('cli'), words, log));
   let running = start();
@@ -68,17 +73,17 @@ function create({ clusters }: Landscape, object: Manifest): Promise<unknown> {
 }
 
 /**
- * Only milliseconds lie between storing a slot and selecting its node. A webhook that never answers makes that a second, so that a kill
+ * Only milliseconds lie between storing a slot and cordoning its node. A webhook that never answers makes that a second, so that a kill
  * can hit the gap and the two conductors meet in it.
  */
-async function delaySelections(landscape: Landscape): Promise<() => void> {
+async function delayNodeWrites(landscape: Landscape): Promise<() => void> {
   const server = createServer((socket) => socket.on('error', () => undefined).resume());
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const webhook = {
     name: 'delay.example.com',
     clientConfig: { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}` },
     rules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['nodes'], operations: ['UPDATE'] }],
-    matchConditions: [{ name: 'conductor', expression: `request.userInfo.username == '${user}'` }],
+    matchConditions: [{ name: 'conductor', expression: `request.userInfo.username == '${conductorUser}'` }],
     timeoutSeconds: 1,
     failurePolicy: 'Ignore',
     sideEffects: 'None',

@@ -9,14 +9,18 @@ export interface Kills {
   readonly ended: Promise<void>;
 }
 
-/** Kills both conductors once at each of ten moments. */
+/** Kills both conductors once at each of eleven moments. */
 export function killAtMoments(conductors: Conductors, observer: Observer, isWindowClosed: () => boolean, signal: AbortSignal): Kills {
   const some = (holds: (node: Node) => boolean) => () => observer.nodes().some(holds);
   const hasSlot = (node: Node): boolean => observer.record()?.slots.some((slot) => slot.node === nameOf(node)) === true;
   const moments = new Map([
-    ['a slot is stored but its node is not selected', some((node) => isWaiting(node) && hasSlot(node))],
-    ['a node is selected', some((node) => isSelected(node) && node.spec?.unschedulable !== true)],
-    ['a node is being drained', some((node) => reasonOf(node) === 'SelectedForUpdate')],
+    [
+      'a slot is stored but its node is not cordoned',
+      some((node) => isWaiting(node) && hasSlot(node) && node.spec?.unschedulable !== true),
+    ],
+    ['a node is cordoned but not selected', some((node) => isWaiting(node) && node.spec?.unschedulable === true)],
+    ['a node is selected', some((node) => isSelected(node) && reasonOf(node) === 'CandidateForUpdate')],
+    ['the machine controller drains a node', some((node) => reasonOf(node) === 'SelectedForUpdate')],
     ['a node is being updated', some((node) => reasonOf(node) === 'ReadyForUpdate')],
     ['a node reports success', some((node) => labelOf(node, marks.updateResult) === 'successful')],
     ['a node waits for its critical components', some(isTainted)],

@@ -2,6 +2,7 @@ import { marks, type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, keyOf } from '@gardener-inplace/kube-runtime';
 import { conductorLease, type ConductorRecord, readConductorRecord } from '@gardener-inplace/state-machine';
 import { manual } from '../landscape/example.js';
+import { isCordoned } from '../scenes/history.js';
 
 interface NodeEvent {
   readonly node: string;
@@ -13,6 +14,7 @@ interface NodeEvent {
 export interface Observer {
   nodes(): readonly Node[];
   record(): ConductorRecord | undefined;
+  readonly cordons: readonly NodeEvent[];
   readonly selections: readonly NodeEvent[];
   readonly returns: readonly NodeEvent[];
   /** The largest set of nodes that were away at the same time. */
@@ -37,12 +39,14 @@ export const isAway = (node: Node): boolean =>
 export async function startObserver(client: KubeClient, signal: AbortSignal): Promise<Observer> {
   const nodes = createInformer<Node>(client, resources.nodes);
   const leases = createInformer(client, resources.leases, { namespace: 'kube-system' });
+  const cordons: NodeEvent[] = [];
   const selections: NodeEvent[] = [];
   const returns: NodeEvent[] = [];
   let mostAway: readonly string[] = [];
   nodes.onChange({
     updated: (after, before) => {
       const event = { node: nameOf(after), at: Date.now() };
+      if (isCordoned(before, after)) cordons.push(event);
       if (isSelected(after) && !isSelected(before)) selections.push(event);
       if (isAway(before) && !isAway(after)) returns.push(event);
       const away = nodes.list().filter(isAway).map(nameOf);
@@ -55,5 +59,5 @@ export async function startObserver(client: KubeClient, signal: AbortSignal): Pr
     const read = readConductorRecord(leases.get(keyOf({ metadata: conductorLease(manual) })));
     return read.ok ? read.value : undefined;
   };
-  return { nodes: () => nodes.list(), record, selections, returns, mostAway: () => mostAway };
+  return { nodes: () => nodes.list(), record, cordons, selections, returns, mostAway: () => mostAway };
 }

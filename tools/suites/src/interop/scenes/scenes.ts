@@ -4,6 +4,7 @@ import { liveUnderAuthorizer } from '../agents/authorizer.js';
 import { compareOnGardenletSecrets, compareOnSequence } from '../agents/compare-agents.js';
 import { conductWithChecks, threeManualNodes } from '../conductor/checks.js';
 import { conductRollout, twelveManualNodes } from '../conductor/conductor.js';
+import { conductDrains, twoManualNodes } from '../conductor/drain.js';
 import type { Ending, Leader } from '../programs/leaders.js';
 import { scaleDown } from './autoscaler.js';
 import { all, image, kubernetes, reserved } from './changes.js';
@@ -185,6 +186,15 @@ export const scenes: readonly Scene[] = [
     pools: twelveManualNodes,
     isDefault: false,
     play: conductRollout,
+  },
+  {
+    name: 'conductor-drain',
+    title: 'a conductor passes budgets that open only after the cordon, and hands machine-controller-manager empty nodes',
+    leader: 'original',
+    agents: 'ours',
+    pools: twoManualNodes,
+    isDefault: true,
+    play: conductDrains,
   },
   {
     name: 'checks',
