@@ -13,7 +13,7 @@ const ceilings = {
   'kube-runtime': 600,
   'node-agent': 650,
   simulation: 350,
-  'state-machine': 1425,
+  'state-machine': 1475,
   'test-cluster': 500,
 };
 

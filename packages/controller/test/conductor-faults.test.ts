@@ -142,7 +142,8 @@ describe('a node that cannot be written to', () => {
 
   it('frees its slot soon after its next status report', async () => {
     pool.cluster.faults.add({ match: { verb: 'patch', name: 'a' }, effect: error(422) });
-    await startRolling();
+    await pool.start();
+    await pool.until(() => pool.warnings.length > 0);
     // Until the write of the record no longer causes a plan.
     await pool.wait(1000);
     pool.touch('a');

@@ -17,7 +17,7 @@ it.each(['0', '-1', 'six'])('refuses --minutes %s', async (minutes) => {
 
 it.each([
   ['1 node, at most 3 faults, gep, Auto', 2],
-  ['2 conductors', 6],
+  ['2 conductors', 7],
 ])('visits 50 states of every pool with "%s" in its name', async (name, pools) => {
   const { stdout } = await explore('--only', name, '--states', '50');
   expect(stdout.match(/^capped .*: 50 distinct states/gm)).toHaveLength(pools);

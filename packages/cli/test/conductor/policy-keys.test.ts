@@ -48,8 +48,8 @@ it.each(policyFlags)('the help of --%s agrees with the schema of the policy', (f
 it.each([
   ['roll gpu --yes', 'drainTimeout: 2h', 0, /^warning: drainTimeout lets a drain delete protected pods/],
   ['roll gpu --yes', '{ drainTimeout: 2h, onDrainTimeout: wait }', 0, /^$/],
-  ['roll gpu --yes', 'drainPodSelector: none', 1, /POLICY_INVALID.*GEP-0031/s],
-  ['status', 'drainPodSelector: none', 1, /POLICY_INVALID.*GEP-0031/s],
+  ['roll gpu --yes', 'drainPodSelector: none', 1, /GEP-0031.*POLICY_INVALID/],
+  ['status', 'drainPodSelector: none', 1, /GEP-0031.*POLICY_INVALID/],
 ])('%s with the policy %s exits with %d', async (line, stdin, code, stderr) => {
   const shoot = await startShootCluster(['a']);
   const outcome = await shoot.run(`${line} --policy -`, { stdin });

@@ -218,6 +218,10 @@ describe('§6.8 §6.9 eviction against the disruption controller’s arithmetic'
       match: { subresource: 'eviction' },
       effect: { type: 'error', code: 429, reason: 'TooManyRequests', message: 'too many requests', retryAfterSeconds: 1 },
     });
-    expect(await evictPod(client, { namespace: 'shop', name: 'cart-0' })).toEqual({ outcome: 'throttled', retryAfterSeconds: 1 });
+    expect(await evictPod(client, { namespace: 'shop', name: 'cart-0' })).toEqual({
+      outcome: 'throttled',
+      message: 'too many requests',
+      retryAfterSeconds: 1,
+    });
   });
 });

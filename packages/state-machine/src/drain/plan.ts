@@ -29,7 +29,7 @@ export interface DrainInput {
 }
 
 /** How the drain treats such a pod. */
-export interface Hold {
+interface Hold {
   /** The deadline of the drain does not delete it. */
   readonly isGuarded: boolean;
   /** @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may be waiting for them. */

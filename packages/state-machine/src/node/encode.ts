@@ -203,10 +203,12 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
 };
 
 /** A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A later cordon is not its own. */
-const isCordonOfConductor = (node: Node, found: NodeMarks): boolean =>
-  found.cordonOwner?.startsWith(conductorPrefix) === true &&
-  ((drainNoteOf(node).handedOver ?? found).reasonSince === found.reasonSince ||
-    isCordonOfMachineController({ ...found, cordonOwner: undefined }));
+function isCordonOfConductor(node: Node, found: NodeMarks): boolean {
+  if (!found.cordonOwner?.startsWith(conductorPrefix)) return false;
+  const { since, handedOver } = drainNoteOf(node);
+  const isCurrent = handedOver === undefined ? since !== undefined : handedOver.reasonSince === found.reasonSince;
+  return isCurrent || isCordonOfMachineController({ ...found, cordonOwner: undefined });
+}
 
 /** With these reasons, machine controllers leave a node alone unless it has the selected label. */
 const isWaiting: ReadonlySet<string> = new Set(['CandidateForUpdate', 'UpdateSuccessful']);

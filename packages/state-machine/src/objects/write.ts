@@ -9,7 +9,7 @@ export interface ObjectName {
 /** Which API server holds the object: machines live in the control cluster, nodes and pods in the target cluster. */
 export type Store = 'control' | 'target';
 
-export interface Addressed {
+interface Addressed {
   /** The API server to send it to: `control` has the machines, `target` the nodes and pods. */
   readonly store: Store;
   readonly resource: ResourceType;

@@ -1,5 +1,7 @@
 // The one model of a node.
 import type { Node } from '@gardener-inplace/api';
+import type { Obstacle } from '../node/drain-note.js';
+import type { Refusal } from '../node/history.js';
 import { type NodeMarks, readMarks } from '../node/marks.js';
 import type { Phase } from '../node/phase.js';
 import { nameOf } from '../objects/helpers.js';
@@ -107,3 +109,10 @@ export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean
 /** The nodes that no person has to select. */
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(nodes: readonly N[]): readonly N[] =>
   nodes.filter((each) => !isByPerson(each));
+
+/** A node that was given back. */
+export interface Setback extends Refusal {
+  readonly name: string;
+  readonly member: RolloutNode;
+  readonly obstacle: Obstacle | undefined;
+}

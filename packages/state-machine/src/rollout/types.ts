@@ -2,14 +2,12 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
 import type { EvictionAnswer } from '../drain/plan.js';
-import type { Obstacle } from '../node/drain-note.js';
-import type { Refusal } from '../node/history.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { Call, CallAnswer } from './gates/calls/types.js';
 import type { Gate } from './gates/gate.js';
-import type { RolloutNode } from './node.js';
+import type { RolloutNode, Setback } from './node.js';
 import type { RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
 import type { SetAsideNodes } from './record/set-aside.js';
@@ -98,12 +96,6 @@ export interface UpdatesAround {
   readonly running: readonly string[];
   /** Of the finished updates that were under way at a time (RFC 3339), the one that ended last. */
   readonly endedAfter: (time: string) => { readonly name: string; readonly ended: number } | undefined;
-}
-
-export interface Setback extends Refusal {
-  readonly name: string;
-  readonly member: RolloutNode;
-  readonly obstacle: Obstacle | undefined;
 }
 
 /** What every part of the core decides on. The functions compute their answer once. */

@@ -270,11 +270,14 @@ describe('a conductor in the middle of its drain', () => {
 });
 
 it.each([
-  ['lifts the cordon that a conductor has handed over', {}, ''],
-  ["keeps a person's cordon beside the stale name of a conductor", { reasonSince: '2026-01-01T00:00:00Z' }, 'away 1'],
-])('the controller %s', (_, handedOver, state) => {
+  ['lifts the cordon that a conductor has handed over', 2, {}, ''],
+  ["keeps a person's cordon beside the stale name of a conductor", 2, { reasonSince: '2026-01-01T00:00:00Z' }, 'away 1'],
+  ["keeps a person's cordon from before the rollout beside such a name", 0, {}, 'away 1'],
+])('the controller %s', (_, steps, handedOver, state) => {
   const annotations = { [marks.cordonOwner]: 'inplace-conductor-gpu', [marks.drain]: JSON.stringify({ handedOver }) };
-  const pool = poolOf('manual Machines', []).change(first, { metadata: { annotations }, spec: { unschedulable: true } });
+  const pool = poolOf('manual Machines', []);
+  for (let step = 0; step < steps; step++) pool.step();
+  pool.change(first, { metadata: { annotations }, spec: { unschedulable: true } }).update(first);
   pool.update(first);
   expect(pool.state()).toBe(state);
 });

@@ -93,16 +93,22 @@ export const mutations: readonly Mutation[] = [
     ["'Draining', ['claim', 'cordon'], 'the pool", "'Draining', ['add selected', 'claim', 'cordon'], 'the pool"],
     {},
   ),
-  mutation('mark ready without a live look at the pods', '2 order', 'rollout/steps/update.ts', ['checkDrained(name, claim.since),', ''], {
-    faults: 1,
-    lag: 1,
-    rarities: true,
-  }),
+  mutation(
+    'mark ready without a live look at the pods',
+    '2 order',
+    'rollout/steps/update.ts',
+    ['...checkDrained(name, claim.since, rollout.policy.drainPodSelector),', ''],
+    {
+      faults: 1,
+      lag: 1,
+      rarities: true,
+    },
+  ),
   mutation(
     'uncordon without asking whose cordon it is',
     '3 cordon',
     encode,
-    ['if (found.cordonOwner !== owner && !isCordonOfMachineController(found)) return;', ''],
+    ['if (found.cordonOwner !== owner && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;', ''],
     {
       mode: 'Manual',
       faults: 1,

@@ -13,7 +13,7 @@ import type { Clock } from '../../rollout/record/stall.js';
 import type { Starts } from '../../rollout/types.js';
 import { closingWrites } from './closing.js';
 import { cordonWrite, drainStep, releaseWrites } from './drain.js';
-import { type Abilities, rolloutOfConductor } from './driver.js';
+import { type Abilities, type ConductorRollout, rolloutOfConductor } from './driver.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { judgeConducted } from './reasons.js';
 import type { ConductorRecord } from './record.js';
@@ -67,7 +67,12 @@ const selectsOnly = {
 } as const;
 
 /** The plan, with no more about each node than its cause. */
-export function decideConductor(snapshot: DrainingSnapshot, stated: PoolPolicy, now: string, abilities: Abilities) {
+export function decideConductor(
+  snapshot: DrainingSnapshot,
+  stated: PoolPolicy,
+  now: string,
+  abilities: Abilities,
+): { view: ConductorView; rollout: ConductorRollout; plan: DrainingPlan } {
   const view = viewConductor('planConductor', snapshot, stated, now);
   const { maxUnavailable, stored } = view;
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
@@ -133,7 +138,7 @@ export function decideConductor(snapshot: DrainingSnapshot, stated: PoolPolicy, 
       reliesOn: isHandingOver ? [...new Set([...gate.reliesOn, ...rollout.controlPlane()!.keys()])] : gate.reliesOn,
       ...(gate.calls.length > 0 && { calls: gate.calls }),
       requeueAt: requeueAt(view, gate, [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt, nextEviction, ...rests], now),
-    } satisfies DrainingPlan,
+    },
   };
 }
 

@@ -10,9 +10,9 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { fnv32a } from '../../objects/hash.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isByPerson, type RolloutNode, type Setback } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
-import type { RolloutContext, Setback } from '../types.js';
+import type { RolloutContext } from '../types.js';
 
 /** A pod that does not leave, with the disruption budget that refuses it, if any. */
 export interface StuckPod {

@@ -66,6 +66,8 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
     timeoutMilliseconds: endsByForce ? timeout : Infinity,
     isMeltdown,
   });
+  const isUnlimited = force !== undefined && force !== 'deadline';
+  const detachedBy = (isUnlimited ? begun + timeout : isForced ? clock.deadline : deadline) + detachMilliseconds;
   const held = remaining.filter((pod) => !deletable.includes(pod) || disruptions.on(name).some((eviction) => eviction.pod === pod));
   const idle = time - clock.progressAt;
   const asksAll = idle >= Math.min(recoveringMilliseconds, Math.max(timeout / 2, evictionIntervalMilliseconds));
@@ -80,7 +82,7 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
       limits: drainLimits(force, timeout, settings.maxEvictRetries),
       now,
       maximumParallel: policy.maximumParallelEvictions,
-      volumes: time > (isForced ? clock.deadline : deadline) + detachMilliseconds ? [] : volumes,
+      volumes: time > detachedBy ? [] : volumes,
       time: { since, timeoutMilliseconds: timeout },
       isForgetful: cluster.evictions === undefined,
       held: new Map(held.map((pod) => [podName(pod), { isGuarded: !deletable.includes(pod), isAskedFirst: false }])),
@@ -90,7 +92,6 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   const plan = force === 'deadline' && !hasLimit && (isForced || time < clock.deadline) ? withGrace(planned) : planned;
   const asked = remaining.filter((pod) => !isLeftForLast(plan, pod));
   const stuck = resisting.filter(({ pod }) => asked.includes(pod)).sort((a, b) => Number(!a.eviction) - Number(!b.eviction));
-  const isUnlimited = force !== undefined && force !== 'deadline';
   const isGuarded = !isUnlimited && remaining.some((pod) => !deletable.includes(pod) && !isTerminating(pod));
   const drain = {
     plan,

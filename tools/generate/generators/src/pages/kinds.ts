@@ -11,7 +11,8 @@ interface Difference {
   readonly why: string;
 }
 
-const named = (kinds: readonly string[]): string => kinds.join(', ').replace('manual Machines, manual InPlacePool', 'manual');
+const named = (kinds: readonly string[]): string =>
+  kinds.join(', ').replace('manual Machines, manual InPlacePool', 'manual').replace('conductor, selecting conductor', 'conductor');
 
 export function kindsOfPool(): Generated {
   const differences = Object.values(JSON.parse(readFileSync(join(root, source), 'utf8')) as Readonly<Record<string, Difference>>);
