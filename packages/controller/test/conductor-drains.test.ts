@@ -23,7 +23,7 @@ it('selects a node once it is empty, even for a caller that ends with every plan
   expect([pool.selections, hasPod(), isCordoned()]).toEqual([['a'], false, true]);
 });
 
-it.each([400, 403, 429, 500])('gives the node back if a webhook refuses with %d, and quotes it', async (code) => {
+it.each([400, 403, 404, 429, 500])('gives the node back if a webhook refuses with %d, and quotes it', async (code) => {
   refuseEvictions(code);
   await pool.start({ policy: { drainTimeout: '2m', onDrainTimeout: 'give-back' } });
   const givenUp = () => pool.events.find(({ reason }) => reason === 'DrainGivenUp');
@@ -46,4 +46,14 @@ it('only selects without the right to evict, and says so', async () => {
   await pool.start({ target: { ...pool.target, create } });
   await pool.until(() => pool.end !== undefined);
   expect([pool.end, hasPod(), pool.applied[0]?.plan.warnings?.[0]?.code]).toEqual(['done', true, 'SELECTS_ONLY']);
+});
+
+it.each([
+  ['only selects behind a proxy that does not know evictions', '404 page not found', ['a']],
+  ['keeps draining if the server misses a pod that the cache still shows', 'pods "vm" not found', []],
+])('%s', async (_, answer, selections) => {
+  pool.cluster.faults.add({ match: { subresource: 'eviction' }, effect: { type: 'error', code: 404, message: answer } });
+  await pool.start();
+  await pool.wait(50_000);
+  expect([pool.selections, pool.warnings.includes('the server does not offer evictions')]).toEqual([selections, selections.length > 0]);
 });

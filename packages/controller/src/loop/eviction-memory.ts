@@ -56,6 +56,8 @@ interface Answer {
   readonly seconds: number;
 }
 
+export const noEvictions = 'the server does not offer evictions';
+
 export function answerOf(result: EvictionOutcome): Answer {
   const { message = '' } = 'error' in result ? result.error : 'message' in result ? result : {};
   // A webhook or an admission policy may refuse with any status. One that migrates the pod itself must not be asked too often.
@@ -66,6 +68,7 @@ export function answerOf(result: EvictionOutcome): Answer {
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
+      if (message !== '') return { outcome: 'error', detail: noEvictions, seconds: acceptedRetrySeconds };
       // A stale cache still shows the pod. Without an answer, the eviction would be repeated without a pause.
       return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
     case 'accepted':

@@ -1,4 +1,4 @@
-import { marks, type Node, resources } from '@gardener-inplace/api';
+import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, listAll, missingAccess, systemClock } from '@gardener-inplace/kube-runtime';
 import {
@@ -10,6 +10,7 @@ import {
   readConductorRecord,
   withdrawalWrites,
 } from '@gardener-inplace/state-machine';
+import { noEvictions } from '../loop/eviction-memory.js';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
@@ -25,7 +26,7 @@ export interface UnusedMarks {
   /** Whether writes with this purpose were just denied. */
   wasDenied(purpose: string): boolean;
   /** Whether the conductor may cordon nodes and evict pods. */
-  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>): Promise<boolean>;
+  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>, pods: readonly Pod[], now: Date): Promise<boolean>;
   /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
   withdraw(): Promise<void>;
 }
@@ -101,7 +102,16 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       return true;
     },
     wasDenied,
-    async mayDrain(evictions) {
+    async mayDrain(evictions, pods, now) {
+      const isUnserved = ([uid, { detail, retryAt }]: [string, EvictionAnswer]): boolean =>
+        detail === noEvictions && new Date(retryAt) <= now && pods.some(({ metadata }) => metadata?.uid === uid);
+      if (Object.entries(evictions).some(isUnserved)) {
+        if (review.mayEvict) {
+          onWarning?.(noEvictions);
+          await this.withdraw();
+        }
+        review = { at: clock.monotonic(), mayEvict: false };
+      }
       const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
       if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
         // Without an answer the conductor tries, because a drain can be called off and a selection cannot.

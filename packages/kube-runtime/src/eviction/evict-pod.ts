@@ -21,8 +21,8 @@ export type EvictionOutcome =
        */
       readonly outcome: 'accepted';
     }
-  /** No such pod any more. */
-  | { readonly outcome: 'gone' }
+  /** No such pod any more. A 404 that names no object has a `message`: it may come from a proxy that does not pass evictions on. */
+  | { readonly outcome: 'gone'; readonly message?: string }
   /** Another pod has the name now; this one is gone. */
   | { readonly outcome: 'replaced' }
   /** A disruption budget forbids it for now. */
@@ -72,7 +72,8 @@ const isAboutBudgets = (error: KubeError): boolean =>
 export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
   const retryAfterSeconds = error.retryAfterSeconds ?? customaryRetrySeconds;
   const { code, message, causes } = error;
-  if (code === 404) return { outcome: 'gone' };
+  if (code === 404 && !message.includes('denied the request'))
+    return { outcome: 'gone', ...(!message.includes('" not found') && { message }) };
   if (code === 409 && /UID in (the )?precondition/.test(message)) return { outcome: 'replaced' };
   if (code === 429)
     return isAboutBudgets(error)
