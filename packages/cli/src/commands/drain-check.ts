@@ -48,9 +48,12 @@ export async function execute(call: Call): Promise<number> {
   const counts = { pod: new Set(risks.flatMap(({ pod, job }) => (job ? [] : pod))).size, job: risks.filter(({ job }) => job).length };
   const affected = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
   const result = risks.length === 0 ? noProblems(call, loaded) : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
+  const staying = targets.some((target) => target.policy?.drainPodSelector !== undefined)
+    ? ' Pods that stay because of drainPodSelector were not checked; a reboot stops them.'
+    : '';
   print(call, {
     data: { nodes: namesOf(targets), risks },
-    blocks: ({ isWide }) => [...riskBlocks(risks, isWide), [`Checked ${counted(targets.length, 'node')}. ${result}`]],
+    blocks: ({ isWide }) => [...riskBlocks(risks, isWide), [`Checked ${counted(targets.length, 'node')}. ${result}${staying}`]],
     names: [...nodes].map((node) => `node/${node}`),
   });
   return risks.some(({ effect }) => levels.indexOf(effect) <= levels.indexOf(failOn)) ? 1 : 0;

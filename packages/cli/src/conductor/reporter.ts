@@ -133,7 +133,8 @@ export class Reporter {
     if (state === 'done' || state === 'waiting' || state === 'failed') this.running.delete(name);
     else if (!this.running.has(name)) {
       this.running.add(name);
-      if (!isKeptBack) this.log(`node/${name} is being updated`);
+      if (!isKeptBack)
+        this.log(`node/${name} is being ${record?.slots.some((slot) => slot.node === name && slot.isDraining) ? 'drained' : 'updated'}`);
     }
   }
 

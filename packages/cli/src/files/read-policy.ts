@@ -44,7 +44,7 @@ export function reviewConductorPolicy(call: Pick<Call, 'stderr'>, policy: PoolPo
 export function forGardener(policy: PoolPolicy): PoolPolicy {
   if (policy.drainPodSelector === undefined) return policy;
   const detail = "drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes";
-  throw new Problem('POLICY_INVALID', { where: '--policy', detail, help: 'remove it, or name an InPlacePool' });
+  throw new Problem('POLICY_INVALID', { where: '--policy', detail, help: 'remove it; it belongs in the policy of an InPlacePool' });
 }
 
 /** The keys that ask for force without saying so. */

@@ -52,9 +52,15 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, 
     warnings: [
       ...warnings,
       ...skipped.map(({ detail, help }) => `spec.policy: ${detail}; ${help}`),
-      ...(policy.ok ? deletionWarnings(policy.value) : []).map((warning) => `spec.policy: ${warning}`),
+      ...(policy.ok ? [...deletionWarnings(policy.value), ...bareSelector(policy.value.drainPodSelector)] : []).map(
+        (warning) => `spec.policy: ${warning}`,
+      ),
       ...lostFeatures({ pool, pools: [pool], nodes, pods }),
     ],
     note: pool.spec.kubernetesVersion === undefined ? undefined : gap,
   };
 }
+
+/** A single word is more often a slip than the key of a label. */
+const bareSelector = (text = 'none'): readonly string[] =>
+  text !== 'none' && /^[\w-]+$/.test(text) ? [`drainPodSelector drains only pods that have a label named ${text}; all others stay`] : [];

@@ -145,3 +145,9 @@ it.each(['status', 'plan'])('%s names the missing right to InPlacePools', async 
   refuse(landscape, 'inplacepools', 403);
   expect(await landscape.inplace(command)).toMatchObject({ code: 1, stderr: expect.stringContaining('no inplacepools (Forbidden)') });
 });
+
+it('drain-check says that it has left out the pods that stay', async () => {
+  const pool = plainPool('workers', { policy: { drainPodSelector: 'none' } });
+  const { stdout } = await fromFiles('drain-check workers', [pool, plainNode('w2', pool, 'outdated'), pod]);
+  expect(stdout).toMatch(/^Checked 1 node\. No problems found[^]*a reboot stops them/);
+});

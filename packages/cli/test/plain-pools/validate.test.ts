@@ -24,6 +24,7 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
   [{ policy: { drainTimeout: '2h' } }, 0, 'spec.policy: drainTimeout lets a drain delete protected pods'],
   [{ policy: { drainDespiteImpossibleBudgets: true } }, 0, 'set onDrainTimeout to give-back'],
   [{ policy: { drainPodSelector: 'app: web' } }, 1, 'spec.policy.drainPodSelector: must be a label selector'],
+  [{ policy: { drainPodSelector: 'etcd' } }, 0, 'only pods that have a label named etcd'],
   [{ reboot: 'Never' }, 1, 'spec.apply: '],
 ])('validate judges a pool with %j', async (spec, code, text) => {
   const [pool, file] = [plainPool('workers', spec), join(folder, 'objects.json')];

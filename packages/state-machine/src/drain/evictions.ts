@@ -122,7 +122,8 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
   };
 }
 
-const addHost = "add or uncordon a node that fits the pod's selectors, tolerations and volumes";
+const addHost =
+  "add or uncordon a node that fits the pod's selectors, tolerations and volumes; on plain nodes, drainPodSelector can let it stay";
 
 const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
   asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));

@@ -87,6 +87,12 @@ describe.each(draining)('%s', (kind) => {
     expect([statesAfter(pool, 0, 121)[1], pool.drained().length]).toEqual([state, forced]);
   });
 
+  it('announces force', () => {
+    const pool = poolOf(kind, [replica('vm')], { onDrainTimeout: 'force' });
+    pool.after(0);
+    expect(pool.said()).toContain('the pod is deleted after the timeout');
+  });
+
   it('waits twice as long for a job that has landed since the node was given back', () => {
     const job = (name: string): Pod => {
       const pod = replica(name, first, { restartPolicy: 'Never' });

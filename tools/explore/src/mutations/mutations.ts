@@ -108,7 +108,7 @@ export const mutations: readonly Mutation[] = [
     'uncordon without asking whose cordon it is',
     '3 cordon',
     encode,
-    ['if (found.cordonOwner !== owner && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;', ''],
+    ['if (found.cordonOwner !== owner && !isCordonOfMachineController(found)) return;', ''],
     {
       mode: 'Manual',
       faults: 1,
@@ -118,7 +118,7 @@ export const mutations: readonly Mutation[] = [
     'take over the cordons of others',
     '3 cordon',
     encode,
-    ['if (found.cordoned && !isCordonOfMachineController(found)) return;', ''],
+    ['if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;', ''],
     { mode: 'Manual', faults: 1 },
   ),
   mutation(

@@ -71,7 +71,8 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
 }
 
 function podsReason(rollout: RolloutContext, each: RolloutNode, { plan, stuck, refusal }: Drain): Blocker {
-  const end = plan.asksUntil === undefined ? '' : `; without progress, the node is given back at ${plan.asksUntil}`;
+  const force = rollout.policy.onDrainTimeout === 'force' ? '; without progress, the pod is deleted after the timeout' : '';
+  const end = plan.asksUntil === undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
   const refused = plan.force === undefined ? refusal : undefined;
   const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
   const quote = refused && `pod ${refused.pod}: ${refused.detail}`;
