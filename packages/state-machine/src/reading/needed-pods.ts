@@ -67,7 +67,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
   const described =
     about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
-  const proving = rolling.flatMap((pool) => (pool.isDriven ? updatedWithin(pool, timeoutMilliseconds, now) : []));
+  const proving = rolling.flatMap((pool) => updatedWithin(pool, timeoutMilliseconds, now));
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
