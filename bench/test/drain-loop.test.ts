@@ -16,8 +16,8 @@ test('the loop finishes in most clusters, but not in all', () => {
   expect(length).toBeLessThan(48);
 });
 
-/** Between them, these have every behaviour. */
-const fixedSeeds = [4, 8, 11, 14, 15, 17, 18, 19, 21, 24, 25, 46];
+/** Between them, these have every behaviour. In the last, two drains need each other's room. */
+const fixedSeeds = [4, 8, 11, 14, 15, 17, 18, 19, 21, 24, 25, 46, 5044];
 
 for (const seed of isShort ? fixedSeeds : seeds(Number(first ?? 1), Number(count ?? 1)).filter(loopFinishes))
   describe(`seed ${seed}: ${randomWorld(seed).recipe.join('; ')}`, () => {

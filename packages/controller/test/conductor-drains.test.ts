@@ -2,7 +2,7 @@ import { type Node, resources } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';
-import { type ManualPool, readyPod, startManualPool } from './manual-pool.js';
+import { lease, type ManualPool, readyPod, startManualPool } from './manual-pool.js';
 
 let pool: ManualPool;
 beforeEach(async () => {
@@ -12,8 +12,8 @@ beforeEach(async () => {
 afterEach(() => pool.stop());
 
 const message = 'admission webhook "vms" denied the request: it cannot migrate';
-const refuseEvictions = (code: number) =>
-  pool.cluster.faults.add({ match: { subresource: 'eviction' }, effect: { type: 'error', code, message } });
+const refuseEvictions = (code: number, times = 100_000) =>
+  pool.cluster.faults.add({ match: { subresource: 'eviction' }, times, effect: { type: 'error', code, message } });
 const isCordoned = (): boolean => (pool.cluster.store.get(resources.nodes, { name: 'a' }) as Node).spec?.unschedulable === true;
 const hasPod = (): boolean => pool.cluster.store.get(resources.pods, { namespace: 'lab', name: 'vm' }) !== undefined;
 
@@ -56,4 +56,27 @@ it.each([
   await pool.start();
   await pool.wait(50_000);
   expect([pool.selections, pool.warnings.includes('the server does not offer evictions')]).toEqual([selections, selections.length > 0]);
+});
+
+it.each([
+  ['a proxy answers 404 for a moment', 0, 1],
+  ['the server has answered before', 1, 1000],
+])('keeps draining if %s', async (_, refusals, times) => {
+  if (refusals > 0) refuseEvictions(429, refusals);
+  pool.cluster.faults.add({ match: { subresource: 'eviction' }, times, effect: { type: 'error', code: 404, message: 'page not found' } });
+  refuseEvictions(429);
+  await pool.start();
+  await pool.wait(120_000);
+  expect([pool.selections, hasPod(), isCordoned()]).toEqual([[], true, true]);
+});
+
+it('gives the node back when it stops at a damaged record', async () => {
+  refuseEvictions(429);
+  await pool.start({ isFinal: ({ state }) => state === 'stopped' });
+  await pool.until(isCordoned);
+  const { metadata } = pool.cluster.store.get(resources.leases, lease)!;
+  const annotations = Object.fromEntries(Object.keys(metadata!.annotations!).map((key) => [key, '{']));
+  pool.cluster.store.put(resources.leases, { metadata: { ...metadata, annotations } });
+  await pool.until(() => pool.end !== undefined);
+  expect([pool.end, isCordoned()]).toEqual(['stopped', false]);
 });

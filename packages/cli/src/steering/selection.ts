@@ -1,3 +1,4 @@
+import { marks } from '@gardener-inplace/api';
 import { encodeEffects, holdOf, type NodePatch } from '@gardener-inplace/state-machine';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -22,7 +23,8 @@ export function selectionPatch({ name, pool, node, phase, isAuto, isUpdated }: P
       isUpdated ? 'select it when an update is pending' : `see kubectl inplace explain ${name}`,
     );
   }
-  if (phase !== 'Candidate') return undefined;
+  // A conductor drains a node before it selects it.
+  if (phase !== 'Candidate' && (phase !== 'Draining' || node.metadata?.labels?.[marks.selected] !== undefined)) return undefined;
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
   if (hold !== undefined)

@@ -188,3 +188,11 @@ it('stays alive but is not ready while the API server fails', async () => {
   interrupt.abort();
   expect({ before, after, code: (await running).code }).toEqual({ before: [200, 200, 200], after: [200, 503, 200], code: 130 });
 });
+
+it('select hands over a node that a conductor has only cordoned', async () => {
+  const { metadata, ...node } = shoot.node('a');
+  const annotations = { [marks.cordonOwner]: 'inplace-conductor-gpu', [marks.drain]: '{"since":"2026-01-01T00:00:00Z"}' };
+  shoot.cluster.store.put(resources.nodes, { ...node, metadata: { ...metadata, annotations }, spec: { unschedulable: true } });
+  const { stdout } = await shoot.run('select a --yes');
+  expect([stdout, shoot.selections]).toEqual(['node/a selected\n', ['a']]);
+});

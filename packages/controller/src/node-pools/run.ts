@@ -162,7 +162,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   return end?.plan;
 }
 
-/** A write that is aborted on its way might be applied without being reported. */
+/** A write that is aborted on its way might be applied without being reported. Evictions are not reported, and may hang. */
 function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | undefined): KubeClient {
   const [dryRun, skipped] = [mode === 'server', mode === 'client' ? Promise.resolve({} as never) : undefined];
   return {
@@ -170,6 +170,6 @@ function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | unde
     create: (resource, object, call) => skipped ?? client.create(resource, object, { ...call, signal: undefined, dryRun }),
     patch: (resource, object, patch, call) => skipped ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
     delete: (resource, object, call) => skipped ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
-    evict: (pod, call) => skipped ?? client.evict(pod, { ...call, signal: undefined, dryRun }),
+    evict: (pod, call) => skipped ?? client.evict(pod, { ...call, dryRun }),
   };
 }

@@ -26,7 +26,7 @@ export interface UnusedMarks {
   /** Whether writes with this purpose were just denied. */
   wasDenied(purpose: string): boolean;
   /** Whether the conductor may cordon nodes and evict pods. */
-  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>, pods: readonly Pod[], now: Date): Promise<boolean>;
+  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>, pods: readonly Pod[]): Promise<boolean>;
   /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
   withdraw(): Promise<void>;
 }
@@ -51,6 +51,7 @@ const optional: Readonly<Record<string, (node: string) => readonly [what: string
 const evictionRule = { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] };
 
 const retryMilliseconds = 60_000;
+const unservedMilliseconds = 30_000;
 /** Well within the 30 seconds that a pod has to stop. */
 const withdrawMilliseconds = 10_000;
 /** Kubelets and other conductors write too. */
@@ -62,6 +63,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   let mayBeMarked = false;
   let mayBeCordoned = false;
   let hasBegun = false;
+  let [isServed, unservedSince] = [false, Infinity];
   let review = { at: -Infinity, mayEvict: dryRun === 'client' };
 
   /** Returns why marks may be left. */
@@ -82,7 +84,8 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       // The Lease is never cached, but a cached node may not show its cordon yet.
       const stored = readConductorRecord(lease);
       mayBeCordoned =
-        [record, stored.ok ? stored.value : undefined].some((each) => each?.slots.some(({ isDraining }) => isDraining)) ||
+        !stored.ok ||
+        [record, stored.value].some((each) => each?.slots.some(({ isDraining }) => isDraining)) ||
         writes.some(({ purpose }) => purpose === 'give-back');
       mayBeMarked ||=
         writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage') ||
@@ -102,10 +105,12 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       return true;
     },
     wasDenied,
-    async mayDrain(evictions, pods, now) {
-      const isUnserved = ([uid, { detail, retryAt }]: [string, EvictionAnswer]): boolean =>
-        detail === noEvictions && new Date(retryAt) <= now && pods.some(({ metadata }) => metadata?.uid === uid);
-      if (Object.entries(evictions).some(isUnserved)) {
+    async mayDrain(evictions, pods) {
+      // A proxy that is being restarted answers 404 too. So it has to last, and any other answer settles the question.
+      isServed ||= Object.values(evictions).some(({ detail, outcome }) => detail !== noEvictions && outcome !== 'forbidden');
+      const isUnserved = !isServed && pods.some(({ metadata }) => own(evictions, metadata?.uid ?? '')?.detail === noEvictions);
+      unservedSince = isUnserved ? Math.min(unservedSince, clock.monotonic()) : Infinity;
+      if (clock.monotonic() - unservedSince >= unservedMilliseconds) {
         if (review.mayEvict) {
           onWarning?.(noEvictions);
           await this.withdraw();

@@ -7,6 +7,7 @@ import { indexEvictions } from './evictions.js';
 import { longestGrace } from './force.js';
 import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
+import { lastingBlocker, standingBlocker } from './override.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
@@ -74,11 +75,17 @@ export function drainFacts(
     budgets,
     volumes,
   });
+  const evictionOf = (pod: Pod) => evictions.on(nodeOf(pod)).find((each) => each.pod === pod);
+  const override = {
+    budgets: policy?.onDrainTimeout === undefined ? policy?.drainDespiteImpossibleBudgets : policy.onDrainTimeout === 'force',
+  };
   return {
     drainTimeoutMilliseconds: drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
-    deadlockOf: (pod) => evictions.on(nodeOf(pod)).find((each) => each.pod === pod)?.deadlock,
+    deadlockOf: (pod) => evictionOf(pod)?.deadlock,
+    isOverridden: (pod, eviction = evictionOf(pod)) =>
+      Boolean(eviction && lastingBlocker(eviction) && !standingBlocker(eviction, override)),
     replicasOf: indexReplicas(pods),
     localClaims: indexLocalClaims(volumes, nodes),
     missingFeatures: indexFeatures(nodes, requiredFeatures),

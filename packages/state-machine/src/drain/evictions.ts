@@ -39,7 +39,7 @@ export interface EvictionFacts {
   readonly volumes?: readonly PersistentVolume[] | undefined;
   /** The start of the node's drain, if it has begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
-  /** Whether a stated limit ends the node's drain. It overrides a budget that is used up, unless volumes are the cause. */
+  /** Whether a stated limit or the node's health ends its drain. That overrides a budget that is used up, unless volumes are the cause. */
   readonly hasLimit?: (node: string) => boolean;
 }
 
@@ -102,8 +102,10 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
         ? { ...eviction, deadlock: deadlock('its disruption budget allows no eviction, and no other node could take over') }
         : eviction;
     }
-    const wasDeadlocked = drainNoteOf(node, drainSince?.(name) ?? '').deadlocks?.includes(budgetName(budget)) === true;
-    if (siblings.length === 1 && !wasDeadlocked) return eviction;
+    const { deadlocks, at } = drainNoteOf(node, drainSince?.(name) ?? '');
+    const wasDeadlocked = deadlocks?.includes(budgetName(budget)) === true;
+    // A host that is lost during the drain must not expose an ordinary budget to the override.
+    if ((siblings.length === 1 || at !== undefined) && !wasDeadlocked) return eviction;
     const isDeadlocked = isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
     const needed = (away: ReadonlySet<string>): number =>
       isStranded(pod, away) ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away)) : 1;
@@ -123,7 +125,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
 }
 
 const addHost =
-  "add or uncordon a node that fits the pod's selectors, tolerations and volumes; on plain nodes, drainPodSelector can let it stay";
+  "add or uncordon a node that fits the pod's selectors, tolerations and volumes; in an InPlacePool, drainPodSelector can let it stay";
 
 const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
   asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));

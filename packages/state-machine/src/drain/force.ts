@@ -53,6 +53,10 @@ export function forceReason({ isRequested, node, since, now, timeoutMilliseconds
   return isUnhealthy('ReadonlyFilesystem', 'False') ? 'read-only' : undefined;
 }
 
+/** Whether the node's health ends its drain by force, if it stays as it is. */
+export const isFailing = ({ status }: Node): boolean =>
+  status?.conditions?.some((each) => ['Ready=False', 'ReadonlyFilesystem=True'].includes(`${each.type}=${each.status}`)) === true;
+
 /** The limits of one drain. */
 export interface DrainLimits {
   readonly attemptMilliseconds: number;

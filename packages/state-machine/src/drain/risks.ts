@@ -41,6 +41,8 @@ export interface DrainFacts {
   readonly budgetsOf: (pod: Pod) => readonly PodDisruptionBudget[];
   /** Set if the pod's budget needs replacements that no other node could take. */
   readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
+  /** Whether the policy deletes the pod despite a budget that never lets it go. */
+  readonly isOverridden: (pod: Pod) => boolean;
   /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
   readonly replicasOf: (pod: Pod) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
   /** The pod's claims whose volumes no other node can mount. */
@@ -51,10 +53,18 @@ export interface DrainFacts {
 
 type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
 
-const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
+/** Whether an operator runs the pod and could move or replace it: it has peers on other nodes, or is not restarted in place. */
+function hasOperator(pod: Pod, { replicasOf }: DrainFacts): boolean {
+  const isCustomKind = String(controllerOf(pod)?.apiVersion).includes('.');
+  return isCustomKind && (runsToCompletion(pod) || (replicasOf(pod)?.nodes.size ?? 0) > 1);
+}
+
+const budget: Check = (pod, facts) => {
+  const { budgetsOf, deadlockOf, isOverridden } = facts;
   const deadlock = deadlockOf(pod);
+  const end = isOverridden(pod) ? ', so it is deleted when the drain times out' : '';
   if (deadlock !== undefined) {
-    const detail = `cannot leave: ${deadlock.detail} (${deadlock.budgets.join(', ')})`;
+    const detail = `cannot leave: ${deadlock.detail} (${deadlock.budgets.join(', ')})${end}`;
     return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail, help: deadlock.help };
   }
   const budgets = budgetsOf(pod);
@@ -66,7 +76,14 @@ const budget: Check = (pod, { budgetsOf, deadlockOf }) => {
     return { kind, effect: 'blocks', detail: `is covered by several disruption budgets (${names}), so every eviction fails`, help };
   const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
   const [lasting] = budgets.map(lastingRefusal);
-  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting.why}`, help };
+  if (kind === 'IMPOSSIBLE_BUDGET' && end === '' && hasOperator(pod, facts))
+    return {
+      kind,
+      effect: 'delays',
+      detail: `${refuses} until its operator lets the pod go`,
+      help: 'most operators do so during the drain',
+    };
+  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting.why}${end}`, help };
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 

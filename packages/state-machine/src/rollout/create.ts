@@ -1,6 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
-import { hasDrainLimit } from '../drain/force.js';
+import { hasDrainLimit, isFailing } from '../drain/force.js';
+import { podsToDrain } from '../drain/pods.js';
 import { isUpdatedByGardenlet } from '../node/marks.js';
 import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
@@ -39,6 +40,9 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     obstacleOf: memoized((each) => obstacleOf(rollout, each)),
     mayTry: lazy(() => mayTry(rollout)),
     setbacks: lazy(() => setbacksOf(rollout)),
+    unplaced: lazy(() =>
+      podsToDrain([...(pool.cluster.pods ?? []), ...(pool.cluster.otherPods ?? [])].filter(({ spec }) => !spec?.nodeName)),
+    ),
     candidates: lazy(() => candidatesOf(rollout)),
     halt: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
     starts: lazy(() => startsOf(rollout)),
@@ -77,7 +81,7 @@ export function disruptionsOfPool(
     budgets,
     volumes,
     drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
-    hasLimit: (name) => members.has(name) && hasDrainLimit(policy, members.get(name)!.settings),
+    hasLimit: (name) => members.has(name) && (hasDrainLimit(policy, members.get(name)!.settings) || isFailing(members.get(name)!.node)),
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
     override: { budgets: overridden, rolloutStart },
     canGiveBack: true,

@@ -119,6 +119,8 @@ export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends D
   readonly mayTry: () => boolean;
   /** The waiting nodes that were given back, and whose obstacle is still there. */
   readonly setbacks: () => readonly Setback[];
+  /** The pods that the scheduler has not placed. */
+  readonly unplaced: () => readonly Pod[];
   /** The nodes that could begin now, if the pool and the policy allow it. */
   readonly candidates: () => readonly N[];
   /** Why the state of the pool lets us select no node. */

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import { checkDrain, type DrainCheckOptions, type NodeObjects } from '../../src/index.js';
+import { checkDrain, type DrainCheckOptions, type NodeObjects, type PoolPolicy } from '../../src/index.js';
 import { rulesOf } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/rollout/forecast/budgets.js';
 import { nodeInState } from '../../src/rollout/node.js';
@@ -67,6 +67,24 @@ describe('checkDrain', () => {
     [[budget(2, 1), budget(2, 1, 'other')], ['SEVERAL_BUDGETS blocks']],
   ])('judges disruption budgets (%#)', (budgets, expected) => {
     expect(check({ budgets })).toEqual(expected);
+  });
+
+  const owned = (kind: string, restartPolicy: 'Always' | 'Never'): Pod => ({
+    metadata: { ownerReferences: [{ apiVersion: 'example.com/v1', kind, name: 'one', uid: 'one', controller: true }] },
+    spec: { restartPolicy },
+  });
+
+  it.each<[string, Pod[], PoolPolicy, string]>([
+    ['a virtual machine', [pod('a', owned('VirtualMachineInstance', 'Never'))], {}, 'delays: .*its operator'],
+    ['a primary with a standby', ['a', 'b'].map((name) => pod(name, owned('Cluster', 'Always'))), {}, 'delays: .*its operator'],
+    ['a single database instance', [pod('a', owned('Cluster', 'Always'))], {}, 'blocks: .*healthy$'],
+    ['a virtual machine under force', [pod('a', owned('VirtualMachineInstance', 'Never'))], { onDrainTimeout: 'force' }, 'is deleted'],
+    ['a replica under the override', [pod('a')], { drainDespiteImpossibleBudgets: true }, 'blocks: .*is deleted'],
+    ['a replica that the override does not list', [pod('a')], { drainDespiteImpossibleBudgets: ['a/b'] }, 'blocks: .*healthy$'],
+    ['a replica that is only tried', [pod('a')], { drainDespiteImpossibleBudgets: true, onDrainTimeout: 'wait' }, 'blocks: .*healthy$'],
+  ])('says what a closed budget means for %s', (_, pods, policy, expected) => {
+    const [risk] = checkDrain({ nodes: [node('a'), node('b')], pods, budgets: [budget(2, 0)] }, { nodeNames: ['a'], policy });
+    expect(`${risk?.effect}: ${risk?.detail}`).toMatch(new RegExp(expected));
   });
 
   it.each([

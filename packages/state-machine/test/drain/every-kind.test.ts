@@ -29,6 +29,14 @@ const budget = (expectedPods: number, missing = 0) => ({
   },
 });
 
+const closed = { ...budget(1), status: { ...budget(1).status, desiredHealthy: 1, disruptionsAllowed: 0 } };
+const readOnly = { status: { conditions: [{ type: 'ReadonlyFilesystem', status: 'True' }] } };
+
+function landed(pool: Rollout, ...given: Parameters<typeof replica>): Pod {
+  const pod = replica(...given);
+  return { ...pod, metadata: { ...pod.metadata, creationTimestamp: pool.time() } };
+}
+
 /** A webhook refuses the pods whose names begin with `vm`. */
 const poolOf = (kind: Kind, pods: readonly Pod[], policy: PoolPolicy = {}, size = 1): Rollout =>
   Object.assign(
@@ -87,6 +95,17 @@ describe.each(draining)('%s', (kind) => {
     expect([statesAfter(pool, 0, 121)[1], pool.drained().length]).toEqual([state, forced]);
   });
 
+  it('quotes a refusal anew only if it has another source', () => {
+    const pool = poolOf(kind, [replica('vm')]);
+    const noted = (refusal: string): string | undefined => {
+      Object.assign(pool, { refusal: () => refusal }).after(2);
+      return pool.node(first).metadata?.annotations?.[marks.drain];
+    };
+    expect(['first: at 12:00', 'first: at 12:02', 'second: no'].map(noted)).toEqual(
+      ['first: at 12:00', 'first: at 12:00', 'second: no'].map((text) => expect.stringContaining(text)),
+    );
+  });
+
   it('announces force', () => {
     const pool = poolOf(kind, [replica('vm')], { onDrainTimeout: 'force' });
     pool.after(0);
@@ -94,17 +113,13 @@ describe.each(draining)('%s', (kind) => {
   });
 
   it('waits twice as long for a job that has landed since the node was given back', () => {
-    const job = (name: string): Pod => {
-      const pod = replica(name, first, { restartPolicy: 'Never' });
-      return { ...pod, metadata: { ...pod.metadata, creationTimestamp: pool.time() } };
-    };
+    const job = (name: string): Pod => landed(pool, name, first, { restartPolicy: 'Never' });
     const pool = poolOf(kind, []);
     expect(statesAfter(Object.assign(pool, { pods: [job('vm1')] }), 0, 121)).toEqual(['away 1', '']);
     expect(statesAfter(Object.assign(pool, { pods: [job('vm2')] }), 30, 240, 1)).toEqual(['away 1', 'away 1', '']);
   });
 
   it.each<PoolPolicy>([{}, { drainTimeout: '2h' }])('leaves a single node with a closed budget alone under %j', (policy) => {
-    const closed = { ...budget(1), status: { ...budget(1).status, desiredHealthy: 1, disruptionsAllowed: 0 } };
     const pool = Object.assign(poolOf(kind, [replica('web'), replica('shop')], policy), { budgets: [closed] });
     expect([pool.stateAfter(0), Object.assign(pool, { otherNodes: [spare()] }).stateAfter(0)]).toEqual(['', 'away 1']);
   });
@@ -117,13 +132,17 @@ describe.each(draining)('%s', (kind) => {
   });
 
   it.each<[string, (pool: Rollout) => unknown]>([
-    ['a node joins', (pool) => (pool.otherNodes = [spare()])],
+    ['a node joins', (pool) => (pool.otherNodes = [...pool.otherNodes!, spare()])],
     ['another pod ends', (pool) => leave(pool, 'batch')],
+    ['a new pod takes the place of another', (pool) => (leave(pool, 'batch').pods = [...pool.pods, landed(pool, 'small', second)])],
+    ['a taint is lifted', (pool) => (pool.otherNodes = [spare({ metadata: { name: 'db' } })])],
+    ['the node turns read-only', (pool) => pool.change(first, readOnly)],
     ['a person asks', (pool) => pool.change(first, { metadata: { annotations: { [marks.drainRefused]: null } } })],
   ])('names a lack of room, and tries again only when %s', (_, change) => {
     const pods = [replica('web1'), replica('web2'), replica('web3', second), replica('web4', second), replica('batch', second)];
     const pool = Object.assign(poolOf(kind, pods, {}, 2), {
       budgets: [budget(4)],
+      otherNodes: [spare({ ...tainted('NoSchedule'), metadata: { name: 'db' } })],
       refusal: (pod: string) => (pod === 'web1' ? undefined : 'no'),
     });
     pool.after(0);
@@ -132,6 +151,35 @@ describe.each(draining)('%s', (kind) => {
     expect(statesAfter(Object.assign(pool, { pods, budgets: [budget(4)] }), 1, 5000)).toEqual(['', '']);
     change(pool);
     expect(pool.stateAfter(0)).toMatch(/^away \d$/);
+  });
+
+  it('does not begin while a budget waits for a pod that has no node', () => {
+    const pool = Object.assign(poolOf(kind, [replica('web1'), replica('web2', '')]), { budgets: [budget(2, 1)], otherNodes: [spare()] });
+    expect([pool.stateAfter(0), pool.said()]).toEqual(['', expect.stringContaining('no node has room for pod apps/web2')]);
+    expect(Object.assign(pool, { pods: [replica('web1'), replica('web2', 'spare')] }).stateAfter(0)).toBe('away 1');
+  });
+
+  it("keeps a webhook's words after it has given the node back, also if a budget is closed", () => {
+    const pool = Object.assign(poolOf(kind, [replica('web')]), { budgets: [closed], otherNodes: [spare()], refusal: () => denial });
+    expect([statesAfter(pool, 0, 121), pool.said()]).toEqual([['away 1', ''], expect.stringContaining(denial)]);
+  });
+
+  it('drains a read-only node although its pods have nowhere to go', () => {
+    const pool = Object.assign(poolOf(kind, [replica('web1'), replica('web2')]), { budgets: [budget(2)], otherNodes: [] });
+    expect([pool.stateAfter(0), pool.change(first, readOnly).stateAfter(0)]).toEqual(['', 'away 1']);
+  });
+
+  it('overrides no budget whose other node was lost during the drain', () => {
+    const pool = poolOf(kind, [replica('web1'), replica('web2')], { drainDespiteImpossibleBudgets: true });
+    Object.assign(pool, { budgets: [budget(3)], otherNodes: [spare()], refusal: () => 'no' }).after(0);
+    Object.assign(pool, { budgets: [budget(3, 1)] }).after(1);
+    expect([statesAfter(Object.assign(pool, { otherNodes: [] }), 5, 113, 5), pool.pods.length]).toEqual([['away 1', 'away 1', ''], 2]);
+  });
+
+  it('overrides no budget beside a pod whose refusal is out of date', () => {
+    const pool = poolOf(kind, [replica('web'), replica('vm')], { drainDespiteImpossibleBudgets: ['apps/web'] });
+    Object.assign(pool, { budgets: [closed], refusal: () => denial });
+    expect([statesAfter(pool, 0, 119.5, 2), pool.pods.length]).toEqual([['away 1', 'away 1', ''], 2]);
   });
 });
 
@@ -268,10 +316,22 @@ describe('a conductor in the middle of its drain', () => {
     expect([pool.drained(), pool.pods.length]).toEqual([[first], 1]);
   });
 
-  it('only selects once it may no longer evict, and says so', () => {
-    const pool = stuck();
-    Object.assign(pool, { evictions: undefined, minute: 1 }).step();
-    expect([pool.state(), pool.plan().warnings?.map(({ code }) => code)]).toEqual(['', ['SELECTS_ONLY']]);
+  it('keeps a cordon that a person has set since an update that they began themselves', () => {
+    const pool = leave(stuck(), 'vm').change(first, { metadata: { labels: { [marks.selected]: 'true' } } });
+    pool.minute += 10;
+    pool.update(first, { spec: { unschedulable: true } });
+    expect([pool.state(), pool.node(first).metadata?.annotations?.[marks.cordonOwner]]).toEqual(['away 1', undefined]);
+  });
+
+  it.each([
+    ['after a minute if no pod is protected', false, 1],
+    ['only after the timeout if a pod is protected', true, 121],
+  ])('is replaced by one that only selects %s', (_, isProtected, minute) => {
+    const pool = Object.assign(stuck(), { evictions: undefined, minute: minute - 0.5 }, !isProtected && { pods: [] });
+    pool.step();
+    expect([pool.state(), pool.drained(), pool.plan().warnings?.map(({ code }) => code)]).toEqual(['away 1', [], ['SELECTS_ONLY']]);
+    Object.assign(pool, { minute }).step();
+    expect(pool.state()).toBe('');
   });
 });
 

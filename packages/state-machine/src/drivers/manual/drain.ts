@@ -29,9 +29,12 @@ export function releaseWrites(seen: ObservedNode, owner: string): readonly Condu
   const { node, step, isCandidate, marks: found } = seen;
   if (step !== undefined && conductedSince(node) === undefined) return [];
   if (found.cordonOwner !== owner) return [];
-  const { reasonSince, lastUpdate } = drainNoteOf(node).handedOver ?? found;
+  const { since = '', handedOver } = drainNoteOf(node);
   // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's. Our earlier controllers do not.
-  const isOurs = found.cordoned && (reasonSince === found.reasonSince || lastUpdate !== found.lastUpdate);
+  const wasUncordoned = handedOver
+    ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate
+    : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
+  const isOurs = found.cordoned && !wasUncordoned;
   const annotations = isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null };
   return [isOurs ? nodeWrite('give-back', seen, { annotations }, { unschedulable: null }) : nodeWrite('note', seen, { annotations })];
 }
@@ -45,10 +48,13 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
   const isUnwanted = since === undefined || requestGate(node, rollout) !== undefined || view.started.get(name)?.isSuperseded === true;
   if (isUnwanted || found.cordonOwner !== view.owner) return releaseWrites(each, view.owner);
-  // Not at once, because a conductor that may evict could be at work, and would cordon it again.
-  if (cluster.evictions === undefined) return Date.parse(now) < Date.parse(since) + minute ? [] : releaseWrites(each, view.owner);
 
-  const { plan, setback, isGuarded, deadline, before, after } = drainOf(rollout, each)!;
+  const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(rollout, each)!;
+  if (cluster.evictions === undefined) {
+    // A conductor that may evict could be at work. If a pod is protected, only the end of that drain shows that none is.
+    const isProtected = stuck.some(({ eviction }) => eviction) || (refusal !== undefined && refusal.outcome !== 'forbidden');
+    return Date.parse(now) < (isProtected ? deadline : Date.parse(since)) + minute ? [] : releaseWrites(each, view.owner);
+  }
   if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
   if (setback !== undefined) {
     const { message, obstacle } = setback;

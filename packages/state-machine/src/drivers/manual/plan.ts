@@ -55,9 +55,11 @@ export function planConductor(snapshot: DrainingSnapshot, policy: PoolPolicy, ti
   if (abilities.drains && (!factShapes.evictions.fits(snapshot.evictions) || Symbol.iterator in snapshot.evictions!))
     throw new TypeError('planConductor: "evictions" must be a plain object of eviction answers by pod UID.');
   const { plan, view } = decideConductor(snapshot, policy, requireTimestamp(time, 'planConductor: now'), abilities);
-  const warned = !abilities.drains && view.nodes.some(isWaiting) && { warnings: [...(plan.warnings ?? []), selectsOnly] };
+  const warned = !abilities.drains && view.nodes.some(isUnselected) && { warnings: [...(plan.warnings ?? []), selectsOnly] };
   return { ...plan, ...warned, nodes: withEvidence(view, plan.nodes) };
 }
+
+const isUnselected = (seen: ObservedNode): boolean => isWaiting(seen) || conductedSince(seen.node) !== undefined;
 
 const selectsOnly = {
   code: 'SELECTS_ONLY',

@@ -10,11 +10,11 @@ import { listed, memoized } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
-import { setbackBlocker } from './setbacks.js';
+import { setbackBlocker, unplacedPod } from './setbacks.js';
 
 export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   if (each.settings.isDrainForced === true) return undefined;
-  const waiting = futile(rollout, each) ?? setbackBlocker(rollout, each) ?? usedByUpdates(rollout, each);
+  const waiting = futile(rollout, each) ?? setbackBlocker(rollout, each) ?? usedByUpdates(rollout, each) ?? awaitsRoom(rollout, each);
   if (waiting !== undefined) return waiting;
   const last = goesLast(rollout, each);
   if (last !== undefined) return rollout.mayTry() ? undefined : last;
@@ -69,6 +69,16 @@ function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { na
   return undefined;
 }
 
+/** A drain makes no room, so it could only wait too. */
+function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) return undefined;
+  const found = rollout.disruptions.on(name).find((eviction) => unplacedPod(rollout, eviction));
+  const help = 'add a node or make room for that pod';
+  return (
+    found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}, and no node has room for pod ${unplacedPod(rollout, found)}`, { help })
+  );
+}
+
 export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
   // A failed node keeps its slot until a person acts, so it is not waited for.
   const idle = new Set(
@@ -89,17 +99,21 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
   };
 }
 
-/** Set if a budget refuses a pod of the node now, and is not simply overridden. */
-export function goesLast({ disruptions, policy }: RolloutContext, { name, settings }: RolloutNode): Blocker | undefined {
-  for (const eviction of settings.isDrainForced === true ? [] : disruptions.on(name)) {
+/** Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier drain of the node may well be repeated. */
+export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { name, node, settings }: RolloutNode): Blocker | undefined {
+  if (settings.isDrainForced === true) return undefined;
+  const last = 'the drain is tried when no other node can go';
+  for (const eviction of disruptions.on(name)) {
     const isTried = eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
     const found = isTried ? eviction.blocker : eviction.blocker && disruptions.standing(eviction);
-    if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; the drain is tried when no other node can go`, found);
+    if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; ${last}`, found);
   }
-  return undefined;
+  const { count = 0, reason } = refusalOf(node) ?? {};
+  const isLikely = count > 1 || (count === 1 && setbacks().some((each) => each.name === name));
+  return isLikely ? blocked('BUDGET_IN_USE', `given back before (${reason})`, { help: last }) : undefined;
 }
 
-/** Such nodes go last and alone: two operators may each need the other's node, and a node that can go soon should not wait for hours. */
+/** Such nodes go last and alone: two drains may each need the other's node, and a node that can go soon should not wait for hours. */
 export function mayTry(rollout: RolloutContext): boolean {
   const isAboutToGo = (each: RolloutNode): boolean =>
     rollout.disruptions.on(each.name).every((eviction) => rollout.disruptions.standing(eviction) === undefined) &&
@@ -114,8 +128,7 @@ export function fitting<N extends RolloutNode>(rollout: RolloutContext, nodes: r
   const ranked = nodes.map((each) => {
     const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
     // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is nearly empty, and gets one turn ahead.
-    const isFreed =
-      !resists && refusal?.count === 1 && drainNoteOf(each.node).obstacle && !rollout.setbacks().some(({ name }) => name === each.name);
+    const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;
     return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
   });
   const taken: N[] = [];

@@ -2,6 +2,7 @@
 import { marks, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
+import { isFailing } from '../../drain/force.js';
 import { lastingTaints } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { drainNoteOf, type Obstacle, type Room } from '../../node/drain-note.js';
@@ -21,11 +22,10 @@ export interface StuckPod {
   readonly eviction?: Eviction | undefined;
 }
 
-/** A pod of the stuck pod's budget that the scheduler has not placed. */
-export function unplacedPod({ cluster: { pods = [], otherPods = [] } }: RolloutContext, { eviction }: StuckPod): string | undefined {
-  if (eviction?.blocker?.code !== 'BUDGET_USED_UP') return undefined;
-  const unplaced = podsToDrain([...pods, ...otherPods].filter((pod) => !pod.spec?.nodeName && covers(eviction.budgets[0]!, pod)));
-  return unplaced[0] && podName(unplaced[0]);
+/** A pod of a used-up budget that the scheduler has not placed. */
+export function unplacedPod({ unplaced }: RolloutContext, eviction: Eviction | undefined): string | undefined {
+  const found = eviction?.blocker?.code === 'BUDGET_USED_UP' ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod)) : undefined;
+  return found && podName(found);
 }
 
 /** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */
@@ -35,7 +35,7 @@ export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: s
   const [budget] = eviction?.budgets ?? [];
   const wasClosed = Date.parse(exhaustedSince(budget ?? {}) ?? '') < Date.parse(drainStartOf(each)!) - clocksDifferByMilliseconds;
   const isSelfMade = eviction?.blocker?.code === 'BUDGET_USED_UP' && !wasClosed;
-  const room = isSelfMade && unplacedPod(rollout, stuck) !== undefined ? roomAround(rollout, each.name, budget!) : undefined;
+  const room = isSelfMade && unplacedPod(rollout, eviction) ? roomAround(rollout, each.name, budget!, rollout.now) : undefined;
   const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
   const obstacle: Obstacle = { pod: podName(pod), ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }) };
   // The rest grows with each attempt at the same obstacle, whichever node made it.
@@ -46,19 +46,25 @@ export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: s
 
 const keyOf = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
 
-function roomAround({ nodes, podsOn, disruptions: { facts } }: RolloutContext, name: string, budget: PodDisruptionBudget): Room {
+function roomAround(
+  { nodes, podsOn, disruptions: { facts } }: RolloutContext,
+  name: string,
+  budget: PodDisruptionBudget,
+  at: string,
+): Room {
   const all = new Map([...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]));
+  const taints = [...all].flatMap(([other, node]) => (other === name ? [] : [lastingTaints(node).map(({ key }) => key)]));
+  const usable = taints.filter((keys) => !keys.some((key) => key?.startsWith('node.kubernetes.io/')));
+  // Only the pods of that time count, or small new ones would hide that a large one has gone.
+  const wasThere = ({ metadata }: Pod): boolean => !(Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(at));
   const others = nodes.filter((each) => each.name !== name);
   // A node is empty after its update.
   const updated = countOf(others, ({ isUpdated }) => isUpdated);
   const capacities = others.map(({ node }) => JSON.stringify(node.status?.allocatable ?? {})).sort();
   return {
-    nodes: countOf(
-      [...all],
-      ([other, node]) => other !== name && !lastingTaints(node).some(({ key }) => key?.startsWith('node.kubernetes.io/')),
-    ),
-    pods: others.reduce((sum, each) => sum + podsToDrain(podsOn(each.name)).length, 0),
-    hash: fnv32a([budget.metadata?.generation, updated, ...capacities].join()),
+    nodes: usable.length,
+    pods: others.reduce((sum, each) => sum + countOf(podsToDrain(podsOn(each.name)), wasThere), 0),
+    hash: fnv32a([budget.metadata?.generation, updated, ...capacities, ...usable.flat().sort()].join()),
   };
 }
 
@@ -85,7 +91,7 @@ function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
   const { name, obstacle } = setback;
   const budget = obstacle?.room && excessOn(rollout, name, obstacle.budget)?.budget;
   if (obstacle?.room === undefined || budget === undefined) return false;
-  const [before, { nodes, pods, hash }] = [obstacle.room, roomAround(rollout, name, budget)];
+  const [before, { nodes, pods, hash }] = [obstacle.room, roomAround(rollout, name, budget, setback.at)];
   // A new version of the workload may need less.
   const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
   return (
@@ -105,8 +111,8 @@ export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
 
 /** Why a node is not tried, because its own drain or one like it was given up. */
 export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  // Neither of these gives a node back, so a person has changed the policy.
-  if (rollout.policy.onDrainTimeout === 'force' || rollout.policy.onDrainTimeout === 'wait') return undefined;
+  // None of these gives a node back.
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.policy.onDrainTimeout === 'wait' || isFailing(each.node)) return undefined;
   const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
   // The first node is nearly empty already, so it takes the next turns too. After those, the budget may open for another node.
   const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
@@ -121,13 +127,12 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   const { name, at, reason, obstacle } = found;
   const cause =
     name === each.name ? `${reason}; given back at ${at}` : `it would meet the obstacle for which ${name} was given back (${reason})`;
-  if (obstacle?.room !== undefined)
-    return blocked('DRAIN_IMPOSSIBLE', cause, {
-      help: `add a node or make room; to try again anyway, remove the annotation ${marks.drainRefused} from ${name}`,
-    });
+  const atOnce = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
+  if (obstacle?.room !== undefined) return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
   if (!rests(found)) return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
   const until = isoTime(restsUntil(found));
   const eviction = rollout.disruptions.on(each.name).find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
-  const help = eviction && (rollout.disruptions.standing(eviction) ?? eviction.blocker)?.help;
+  const remedy = eviction && (rollout.disruptions.standing(eviction) ?? eviction.blocker)?.help;
+  const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;
   return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${until}`, { help, until });
 }

@@ -135,6 +135,7 @@ export function notesOn(
     now,
     budgetsOf: () => [],
     deadlockOf: () => undefined,
+    isOverridden: () => false,
     replicasOf: () => undefined,
     localClaims: () => [],
     missingFeatures: () => [],

@@ -9,7 +9,8 @@ import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
 import { quorumBlocker } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
-import { causeWithRoom, type Drain, drainOf } from '../steps/drain.js';
+import { isDenial } from '../steps/drain-progress.js';
+import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 
 // What a node waits for at the steps that look the same under every orchestrator.
@@ -75,17 +76,10 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, { plan, stuck, r
   const end = plan.asksUntil === undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
   const refused = plan.force === undefined ? refusal : undefined;
   const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
-  const quote = refused && `pod ${refused.pod}: ${refused.detail}`;
-  if (blocker !== undefined)
-    return blocked(
-      blocker.code,
-      `${causeWithRoom(rollout, stuck[0]!)}${refused && refused.outcome !== 'blocked' ? `; ${quote}` : ''}${end}`,
-      blocker,
-    );
+  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, stuck[0]!, refused)}${end}`, blocker);
   if (refused !== undefined) {
-    // A webhook may answer with any status.
-    const code = /denied (the )?request/.test(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
-    return blocked(code, `${quote}${end}`);
+    const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
+    return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`);
   }
   if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
   const deleted = plan.end.length + plan.remove.length;

@@ -68,18 +68,28 @@ export function stuckPodOf({ disruptions, cluster }: RolloutContext, node: strin
 
 const quoteOf = ({ detail }: { readonly detail: string }): string => (detail.length > 400 ? `${detail.slice(0, 400)}...` : detail);
 
-/** The noted refusal for as long as it holds, so that one which is worded anew each time causes no writes. */
-export function refusalAmong({ cluster }: RolloutContext, pods: readonly Pod[], { refusal: noted }: DrainNote): DrainNote['refusal'] {
+/** A webhook or an admission policy may refuse with any status. */
+export const isDenial = (detail: string): boolean => /denied (the )?request/.test(detail);
+
+/** Readers can see a budget for themselves. */
+export const isTelling = ({ outcome, detail }: NonNullable<DrainNote['refusal']>): boolean => outcome !== 'blocked' || isDenial(detail);
+
+/** The API server names a webhook before the first colon. */
+const sourceOf = ({ outcome, detail }: Record<'outcome' | 'detail', string>): string => outcome + (/^[^:]{0,300}:/.exec(detail)?.[0] ?? '');
+
+/** The noted refusal for as long as its source is the same, so that one which is worded anew each time causes no writes. */
+export function refusalAmong(
+  { cluster }: RolloutContext,
+  pods: readonly Pod[],
+  { note: { refusal: noted }, begun }: Clock,
+): DrainNote['refusal'] {
   const refusals = pods.flatMap((pod) => {
     const answer = own(cluster.evictions, pod.metadata?.uid ?? '');
-    if (isTerminating(pod) || answer?.outcome === 'accepted') return [];
-    if (noted?.pod === podName(pod) && noted.outcome === (answer ?? noted).outcome) return noted;
+    if (isTerminating(pod) || answer?.outcome === 'accepted' || Date.parse(answer?.retryAt ?? '') < begun) return [];
+    if (noted?.pod === podName(pod) && sourceOf(noted) === sourceOf(answer ?? noted)) return noted;
     return answer === undefined ? [] : { pod: podName(pod), outcome: answer.outcome, detail: quoteOf(answer) };
   });
-  // Readers can see a budget for themselves.
-  const telling = refusals.some(({ outcome }) => outcome !== 'blocked')
-    ? refusals.filter(({ outcome }) => outcome !== 'blocked')
-    : refusals;
+  const telling = refusals.some(isTelling) ? refusals.filter(isTelling) : refusals;
   return telling.find((each) => each === noted) ?? telling[0];
 }
 
@@ -88,9 +98,7 @@ export function noteWrites({ disruptions, cluster }: RolloutContext, { name, nod
   const deadlocks = [...new Set([...known, ...disruptions.on(name).flatMap(({ deadlock }) => deadlock?.budgets ?? [])])];
   const isFirst = deadlocks.length > known.length;
   const isNews =
-    changes.refusal !== undefined &&
-    changes.refusal !== stored.refusal &&
-    (stored.at !== undefined || changes.refusal.outcome !== 'blocked');
+    changes.refusal !== undefined && changes.refusal !== stored.refusal && (stored.at !== undefined || isTelling(changes.refusal));
   if (!(isFirst || isNews || changes.at !== undefined) || own(cluster.unwritable, name) !== undefined) return {};
   const writes = [annotateNode(node, { [marks.drain]: JSON.stringify({ ...stored, ...changes, ...(isFirst && { deadlocks }) }) })];
   return isFirst ? { before: writes } : { after: writes };

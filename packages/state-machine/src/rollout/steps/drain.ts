@@ -15,7 +15,7 @@ import { newSetback, type StuckPod, unplacedPod } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
-import { clockOf, noteWrites, refusalAmong, refusedMilliseconds, stuckPodOf } from './drain-progress.js';
+import { clockOf, isTelling, noteWrites, refusalAmong, refusedMilliseconds, stuckPodOf } from './drain-progress.js';
 
 /** The longest wait for volumes after a drain's deadline. A node that is down may never report that they are gone. */
 const detachMilliseconds = 2 * minute;
@@ -52,7 +52,7 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   const remaining = podsToDrain(pods, since);
   const clock = clockOf(rollout, each, since, remaining);
   const { time, begun, timeout, isForced } = clock;
-  const refusal = refusalAmong(rollout, remaining, clock.note);
+  const refusal = refusalAmong(rollout, remaining, clock);
   const resisting = remaining.flatMap((pod) => stuckPodOf(rollout, name, pod, clock) ?? []);
   const hasLimit = hasDrainLimit(policy, each.settings);
   const deletable = isForced ? remaining : deletablePods(rollout, each, remaining, resisting);
@@ -113,8 +113,8 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   const standsStill = stuck.length > 0 && stuck.length === asked.length;
   const givesBack = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !endsByForce;
   if (givesBack && time > deadline && (standsStill || time > clock.windowEnd)) {
-    const blamed = time > clock.windowEnd ? undefined : (stuck.find((one) => unplacedPod(rollout, one)) ?? stuck[0]);
-    const givenUp = blamed === undefined ? 'the drain has outlasted its window' : causeWithRoom(rollout, blamed);
+    const blamed = time > clock.windowEnd ? undefined : (stuck.find(({ eviction }) => unplacedPod(rollout, eviction)) ?? stuck[0]);
+    const givenUp = blamed === undefined ? 'the drain has outlasted its window' : whyStuck(rollout, blamed, refusal);
     return { ...drain, plan: { ...plan, isDrained: false, evict: [], givenUp }, setback: newSetback(rollout, each, givenUp, blamed) };
   }
   const isSlow =
@@ -131,20 +131,23 @@ const withGrace = ({ end, remove, ...plan }: DrainPlan): DrainPlan => ({
   remove: remove.filter(isTerminating),
 });
 
-export function causeWithRoom(rollout: RolloutContext, stuck: StuckPod): string {
-  const unplaced = unplacedPod(rollout, stuck);
-  return unplaced === undefined ? stuck.cause : `${stuck.cause}, and no node has room for pod ${unplaced}`;
+/** A budget may be only part of the story: a webhook is asked before it. */
+export function whyStuck(rollout: RolloutContext, { cause, eviction }: StuckPod, refusal: DrainNote['refusal']): string {
+  const unplaced = unplacedPod(rollout, eviction);
+  const quote = eviction && refusal && isTelling(refusal) ? `; pod ${refusal.pod}: ${refusal.detail}` : '';
+  return `${cause}${unplaced === undefined ? '' : `, and no node has room for pod ${unplaced}`}${quote}`;
 }
 
 /**
  * What may be deleted at the timeout without `onDrainTimeout`. A stated limit overrides any refusal but that of a budget which can never
- * allow the drain, and the override only those. Nothing is deleted beside a stuck pod that has to stay: the node will be given back.
+ * allow the drain, and the override only those. Nothing is deleted beside a pod that may have to stay: the node would be given back.
  */
 function deletablePods({ policy, disruptions }: RolloutContext, each: RolloutNode, pods: readonly Pod[], stuck: readonly StuckPod[]) {
   const lasting = disruptions.on(each.name).filter(lastingBlocker);
   if (policy.onDrainTimeout !== undefined || lasting.some(disruptions.standing)) return [];
   const found = hasDrainLimit(policy, each.settings) ? pods : lasting.map(({ pod }) => pod);
-  return stuck.every(({ pod }) => found.includes(pod)) ? found : [];
+  const isLeaving = (pod: Pod): boolean => isTerminating(pod) && !stuck.some((one) => one.pod === pod);
+  return pods.every((pod) => found.includes(pod) || isLeaving(pod)) ? found : [];
 }
 
 /** A node turns Unknown about a minute after its kubelet stops. The rest allows for clock skew. */
