@@ -104,7 +104,7 @@ export const commands: readonly Command[] = [
     ignoresExtraArguments: true,
     summary: 'forecast a rollout: which nodes are updated when, and when it ends',
     about:
-      'Assumes that every update succeeds and that pods leave when they are evicted. Changes nothing. A manual pool that you name is forecast as roll would update it. An InPlacePool is forecast with its own policy, which flags change and --policy replaces.',
+      'Assumes that every update succeeds and that pods leave unless their disruption budget is closed. Changes nothing. A manual pool that you name is forecast as roll would update it. An InPlacePool is forecast with its own policy, which flags change and --policy replaces.',
     flags: [...pools, ...policyFlags, 'minutes-per-node'],
     example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',
     load: () => import('./commands/simulate.js'),

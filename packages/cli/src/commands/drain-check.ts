@@ -1,6 +1,6 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import { podsToDrain, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
@@ -48,15 +48,25 @@ export async function execute(call: Call): Promise<number> {
   const counts = { pod: new Set(risks.flatMap(({ pod, job }) => (job ? [] : pod))).size, job: risks.filter(({ job }) => job).length };
   const affected = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
   const result = risks.length === 0 ? noProblems(call, loaded) : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
-  const staying = targets.some((target) => target.policy?.drainPodSelector !== undefined)
-    ? ' Pods that stay because of drainPodSelector were not checked; a reboot stops them.'
-    : '';
   print(call, {
     data: { nodes: namesOf(targets), risks },
-    blocks: ({ isWide }) => [...riskBlocks(risks, isWide), [`Checked ${counted(targets.length, 'node')}. ${result}${staying}`]],
+    blocks: ({ isWide }) => [
+      ...riskBlocks(risks, isWide),
+      [`Checked ${counted(targets.length, 'node')}. ${result}${stayingPods(targets, loaded)}`],
+    ],
     names: [...nodes].map((node) => `node/${node}`),
   });
   return risks.some(({ effect }) => levels.indexOf(effect) <= levels.indexOf(failOn)) ? 1 : 0;
+}
+
+/** A selector with a typo leaves every pod in place, and only the numbers show that. */
+function stayingPods(targets: readonly Target[], { objects: { pods = [] } }: LoadedPools): string {
+  const selectors = new Map(targets.map(({ node, policy }) => [node, policy?.drainPodSelector]));
+  const all = podsToDrain(pods.filter(({ spec }) => selectors.has(spec?.nodeName ?? '')));
+  const staying = all.filter((pod) => podsToDrain([pod], undefined, selectors.get(pod.spec!.nodeName!)).length === 0).length;
+  return staying === 0
+    ? ''
+    : ` drainPodSelector leaves ${staying} of ${counted(all.length, 'pod')} in place, unchecked; a reboot stops them.`;
 }
 
 /** The notes on stderr are easy to miss, and the verdict alone would pass for an all-clear. */

@@ -37,7 +37,11 @@ export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: Pool
 /** What `roll` and the conductor's manifests say about a policy. */
 export function reviewConductorPolicy(call: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
   warnOfIgnoredKeys(call, forGardener(policy));
-  for (const warning of deletionWarnings(policy)) writeLine(call.stderr, `warning: ${warning}`);
+  warnOfDeletions(call, policy);
+}
+
+export function warnOfDeletions({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
+  for (const warning of deletionWarnings(policy)) writeLine(stderr, `warning: ${warning}`);
 }
 
 /** @throws Problem `POLICY_INVALID` if the policy lets pods stay. */
@@ -50,7 +54,8 @@ export function forGardener(policy: PoolPolicy): PoolPolicy {
 /** The keys that ask for force without saying so. */
 export const deletionWarnings = (policy: PoolPolicy): readonly string[] =>
   (['drainTimeout', 'drainTimeoutMilliseconds', 'drainDespiteImpossibleBudgets'] as const)
-    .filter((key) => policy.onDrainTimeout === undefined && [policy[key] ?? []].flat().some((value) => value !== false))
+    .filter(() => policy.onDrainTimeout === undefined && policy.drainPodSelector !== 'none')
+    .filter((key) => [policy[key] ?? []].flat().some((value) => value !== false))
     .map((key) => `${key} ${deletesProtectedPods}; set onDrainTimeout to give-back or wait to keep them, or to force to confirm`);
 
 export const deletesProtectedPods = 'lets a drain delete protected pods, whose eviction is refused';

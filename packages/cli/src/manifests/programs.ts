@@ -8,7 +8,7 @@ import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
 import { warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { type FileObject, settingsIn } from '../files/read-objects.js';
-import { readPolicy } from '../files/read-policy.js';
+import { readPolicy, warnOfDeletions } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -24,7 +24,7 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
   };
   const file = await readConfig(call, generate);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
-  warnOfUnmountedDirectories(call, ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy);
+  for (const warn of [warnOfUnmountedDirectories, warnOfDeletions]) warn(call, ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy);
   return forCluster(call, manifests);
 }
 

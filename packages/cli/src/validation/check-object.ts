@@ -96,7 +96,8 @@ const drainLimitWarnings = (place: string, settings: object | undefined): readon
   Object.keys(settings ?? {})
     .filter((key) => ['machineDrainTimeout', 'drainTimeout', 'maxEvictRetries'].includes(key))
     .map(
-      (key) => `${place}: ${key} ${deletesProtectedPods}; to keep them, use kubectl inplace roll, or the controller with onDrainTimeout`,
+      (key) =>
+        `${place}: ${key} ${deletesProtectedPods}; machine-controller-manager always does at its timeout, so to keep them, roll a manual pool with kubectl inplace roll`,
     );
 
 const before = <T>(old: T | undefined): { readonly old?: T } => (old === undefined ? {} : { old });

@@ -63,4 +63,6 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, 
 
 /** A single word is more often a slip than the key of a label. */
 const bareSelector = (text = 'none'): readonly string[] =>
-  text !== 'none' && /^[\w-]+$/.test(text) ? [`drainPodSelector drains only pods that have a label named ${text}; all others stay`] : [];
+  text !== 'none' && /^[\w-]+$/.test(text)
+    ? [`drainPodSelector drains only pods that have a label named ${text}; all others stay (to drain no pod, write none)`]
+    : [];

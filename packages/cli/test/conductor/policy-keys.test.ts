@@ -56,3 +56,8 @@ it.each([
   await shoot.stop();
   expect(outcome).toMatchObject({ code, stderr: expect.stringMatching(stderr) });
 });
+
+it.each(['controller', 'conductor --pools gpu'])('manifests %s warns of a policy that deletes pods', async (words) => {
+  const { stderr } = await runCommand(`manifests ${words} --image inplace:1 -n tools --policy -`.split(' '), { stdin: 'drainTimeout: 2h' });
+  expect(stderr).toMatch(/^warning: drainTimeout lets a drain delete protected pods/);
+});
