@@ -105,7 +105,8 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     const { deadlocks, at } = drainNoteOf(node, drainSince?.(name) ?? '');
     const wasDeadlocked = deadlocks?.includes(budgetName(budget)) === true;
     // A host that is lost during the drain must not expose an ordinary budget to the override.
-    if ((siblings.length === 1 || at !== undefined) && !wasDeadlocked) return eviction;
+    const isLate = at !== undefined && hasLimit?.(name) !== true;
+    if ((siblings.length === 1 || isLate) && !wasDeadlocked) return eviction;
     const isDeadlocked = isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
     const needed = (away: ReadonlySet<string>): number =>
       isStranded(pod, away) ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away)) : 1;

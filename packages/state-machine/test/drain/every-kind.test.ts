@@ -159,6 +159,12 @@ describe.each(draining)('%s', (kind) => {
     expect(Object.assign(pool, { pods: [replica('web1'), replica('web2', 'spare')] }).stateAfter(0)).toBe('away 1');
   });
 
+  it('begins beside a queue of jobs, which end by themselves', () => {
+    const ownerReferences = [{ apiVersion: 'batch/v1', kind: 'Job', name: 'web', uid: 'web', controller: true }];
+    const pods = [replica('web1'), replica('web2', '')].map((pod) => ({ ...pod, metadata: { ...pod.metadata, ownerReferences } }));
+    expect(Object.assign(poolOf(kind, pods), { budgets: [budget(2, 1)], otherNodes: [spare()] }).stateAfter(0)).toBe('away 1');
+  });
+
   it("keeps a webhook's words after it has given the node back, also if a budget is closed", () => {
     const pool = Object.assign(poolOf(kind, [replica('web')]), { budgets: [closed], otherNodes: [spare()], refusal: () => denial });
     expect([statesAfter(pool, 0, 121), pool.said()]).toEqual([['away 1', ''], expect.stringContaining(denial)]);
@@ -174,6 +180,15 @@ describe.each(draining)('%s', (kind) => {
     Object.assign(pool, { budgets: [budget(3)], otherNodes: [spare()], refusal: () => 'no' }).after(0);
     Object.assign(pool, { budgets: [budget(3, 1)] }).after(1);
     expect([statesAfter(Object.assign(pool, { otherNodes: [] }), 5, 113, 5), pool.pods.length]).toEqual([['away 1', 'away 1', ''], 2]);
+  });
+
+  it('spares tied pods under a stated timeout if their budget opens a little during the drain', () => {
+    const pods = ['web1', 'web2'].map((name) => replica(name, first, { volumes: [{ name, persistentVolumeClaim: { claimName: name } }] }));
+    const required = { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [first] }] }] };
+    const volumes = pods.map((pod) => ({ spec: { claimRef: { namespace: 'apps', name: nameOf(pod) }, nodeAffinity: { required } } }));
+    const pool = Object.assign(poolOf(kind, pods, { drainTimeout: '30m' }), { volumes, otherNodes: [spare()], refusal: () => 'no' });
+    statesAfter(Object.assign(pool, { budgets: [closed] }), 0, 2);
+    expect([statesAfter(Object.assign(pool, { budgets: [budget(3)] }), 3, 26), pool.pods.length]).toEqual([['away 1', ''], 2]);
   });
 
   it('overrides no budget beside a pod whose refusal is out of date', () => {
@@ -321,6 +336,13 @@ describe('a conductor in the middle of its drain', () => {
     pool.minute += 10;
     pool.update(first, { spec: { unschedulable: true } });
     expect([pool.state(), pool.node(first).metadata?.annotations?.[marks.cordonOwner]]).toEqual(['away 1', undefined]);
+  });
+
+  it('is replaced by one that only selects also under wait, and if a pod has left since its last note', () => {
+    const pool = poolOf('conductor', [replica('vm1'), replica('vm2')], { onDrainTimeout: 'wait' });
+    pool.after(0);
+    Object.assign(leave(pool, 'vm2'), { evictions: undefined, minute: 121 }).step();
+    expect(pool.state()).toBe('');
   });
 
   it.each([

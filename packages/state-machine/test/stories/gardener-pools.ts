@@ -26,6 +26,7 @@ export class Controlled extends Rollout {
       ...this.control,
       nodes,
       otherNodes,
+      volumes: this.volumes,
       budgets,
       pods,
       otherPods,
@@ -115,7 +116,17 @@ export class Conducted extends Rollout {
 
   snapshot() {
     const { lease, pods, budgets, replicas, isAfterGap, answers } = this;
-    return { pool: 'gpu', lease, nodes: [...this.nodes, ...this.otherNodes], pods, budgets, replicas, isAfterGap, answers };
+    return {
+      pool: 'gpu',
+      lease,
+      nodes: [...this.nodes, ...this.otherNodes],
+      pods,
+      budgets,
+      volumes: this.volumes,
+      replicas,
+      isAfterGap,
+      answers,
+    };
   }
 
   plan() {

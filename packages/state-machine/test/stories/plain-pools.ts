@@ -35,7 +35,7 @@ export class Plain extends WithoutGardener {
 
   snapshot(): NodesSnapshot {
     const { pods, budgets, replicas, answers, evictions } = this;
-    const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes] };
+    const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes], volumes: this.volumes };
     const stored = { target: `v${this.version}`, record: this.stored, setAside: Object.fromEntries(this.aside) };
     return { ...nodes, ...stored, pods, budgets, replicas, answers, evictions };
   }
@@ -77,7 +77,18 @@ export class InPlace extends WithoutGardener {
     const { pods, budgets, replicas, answers, evictions } = this;
     const pool = { ...this.object, spec: { ...this.object.spec, target: `v${this.version}`, policy: this.policy } } as InPlacePool;
     const review = { errors: [], refusals: this.refusals() };
-    return { pool, pools: [pool], nodes: [...this.nodes, ...this.otherNodes], pods, budgets, replicas, answers, evictions, review };
+    return {
+      pool,
+      pools: [pool],
+      nodes: [...this.nodes, ...this.otherNodes],
+      pods,
+      budgets,
+      volumes: this.volumes,
+      replicas,
+      answers,
+      evictions,
+      review,
+    };
   }
 
   plan() {

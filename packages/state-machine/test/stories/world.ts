@@ -41,6 +41,7 @@ export abstract class Rollout {
   nodes: readonly Node[];
   /** Of other pools. */
   otherNodes: readonly Node[] = [];
+  volumes: readonly object[] = [];
   pods: readonly Pod[] = [];
   budgets: readonly PodDisruptionBudget[] = [];
   replicas: Readonly<Record<string, number>> = {};

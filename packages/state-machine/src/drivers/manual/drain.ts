@@ -53,7 +53,8 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
   if (cluster.evictions === undefined) {
     // A conductor that may evict could be at work. If a pod is protected, only the end of that drain shows that none is.
     const isProtected = stuck.some(({ eviction }) => eviction) || (refusal !== undefined && refusal.outcome !== 'forbidden');
-    return Date.parse(now) < (isProtected ? deadline : Date.parse(since)) + minute ? [] : releaseWrites(each, view.owner);
+    const end = isProtected ? Date.parse(drainNoteOf(node).at ?? since) + rollout.policy.drainTimeoutMilliseconds : Date.parse(since);
+    return Date.parse(now) < end + minute ? [] : releaseWrites(each, view.owner);
   }
   if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
   if (setback !== undefined) {

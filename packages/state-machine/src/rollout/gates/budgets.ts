@@ -6,7 +6,7 @@ import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { drainNoteOf } from '../../node/drain-note.js';
 import { lastUpdateTimes, refusalOf, updateTimes } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, memoized } from '../../objects/helpers.js';
+import { controllerOf, listed, memoized } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
@@ -69,10 +69,12 @@ function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { na
   return undefined;
 }
 
-/** A drain makes no room, so it could only wait too. */
+/** A drain makes no room, so it could only wait too. Only replicas count: other pods may end by themselves behind the cordon. */
 function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
   if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) return undefined;
-  const found = rollout.disruptions.on(name).find((eviction) => unplacedPod(rollout, eviction));
+  const found = rollout.disruptions
+    .on(name)
+    .find((eviction) => controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedPod(rollout, eviction));
   const help = 'add a node or make room for that pod';
   return (
     found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}, and no node has room for pod ${unplacedPod(rollout, found)}`, { help })
