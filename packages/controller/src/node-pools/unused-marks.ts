@@ -51,7 +51,7 @@ const optional: Readonly<Record<string, (node: string) => readonly [what: string
 const evictionRule = { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] };
 
 const retryMilliseconds = 60_000;
-const unservedMilliseconds = 30_000;
+const unservedMilliseconds = 5000;
 /** Well within the 30 seconds that a pod has to stop. */
 const withdrawMilliseconds = 10_000;
 /** Kubelets and other conductors write too. */
@@ -63,7 +63,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   let mayBeMarked = false;
   let mayBeCordoned = false;
   let hasBegun = false;
-  let [isServed, unservedSince] = [false, Infinity];
+  let [isServed, firstRetry] = [false, Infinity];
   let review = { at: -Infinity, mayEvict: dryRun === 'client' };
 
   /** Returns why marks may be left. */
@@ -106,11 +106,12 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
     },
     wasDenied,
     async mayDrain(evictions, pods) {
-      // A proxy that is being restarted answers 404 too. So it has to last, and any other answer settles the question.
+      // A single 404 may be a passing fault of a proxy, and any other answer settles the question.
       isServed ||= Object.values(evictions).some(({ detail, outcome }) => detail !== noEvictions && outcome !== 'forbidden');
-      const isUnserved = !isServed && pods.some(({ metadata }) => own(evictions, metadata?.uid ?? '')?.detail === noEvictions);
-      unservedSince = isUnserved ? Math.min(unservedSince, clock.monotonic()) : Infinity;
-      if (clock.monotonic() - unservedSince >= unservedMilliseconds) {
+      const answers = isServed ? [] : pods.flatMap(({ metadata }) => own(evictions, metadata?.uid ?? '') ?? []);
+      const retries = answers.filter(({ detail }) => detail === noEvictions).map(({ retryAt }) => Date.parse(retryAt));
+      firstRetry = Math.min(firstRetry, ...retries);
+      if (retries.some((time) => time >= firstRetry + unservedMilliseconds)) {
         if (review.mayEvict) {
           onWarning?.(noEvictions);
           await this.withdraw();
