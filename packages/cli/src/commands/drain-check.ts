@@ -62,7 +62,7 @@ export async function execute(call: Call): Promise<number> {
 /** A selector with a typo leaves every pod in place, and only the numbers show that. */
 function stayingPods(targets: readonly Target[], { objects: { pods = [] } }: LoadedPools): string {
   const selectors = new Map(targets.map(({ node, policy }) => [node, policy?.drainPodSelector]));
-  const all = podsToDrain(pods.filter(({ spec }) => selectors.has(spec?.nodeName ?? '')));
+  const all = podsToDrain(pods.filter(({ spec }) => selectors.get(spec?.nodeName ?? '') !== undefined));
   const staying = all.filter((pod) => podsToDrain([pod], undefined, selectors.get(pod.spec!.nodeName!)).length === 0).length;
   return staying === 0
     ? ''

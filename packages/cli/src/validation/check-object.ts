@@ -97,7 +97,7 @@ const drainLimitWarnings = (place: string, settings: object | undefined): readon
     .filter((key) => ['machineDrainTimeout', 'drainTimeout', 'maxEvictRetries'].includes(key))
     .map(
       (key) =>
-        `${place}: ${key} ${deletesProtectedPods}; machine-controller-manager always does at its timeout, so to keep them, roll a manual pool with kubectl inplace roll`,
+        `${place}: ${key} ${deletesProtectedPods}; machine-controller-manager does that even without it, so to keep them, use a manual pool and kubectl inplace roll`,
     );
 
 const before = <T>(old: T | undefined): { readonly old?: T } => (old === undefined ? {} : { old });
