@@ -1,6 +1,6 @@
 export { controllerOf, findCondition, isReady, nameOf } from './helpers/objects.js';
 export { groupBy, listed } from './helpers/lists.js';
 export { mergePatch, own, parseJson, sameContent } from './helpers/json.js';
-export { isControlPlaneNode, matches, selectsNode } from './helpers/selectors.js';
+export { controlPlaneLabels, isControlPlaneNode, matches, selectsNode } from './helpers/selectors.js';
 export { editDistance } from './input/near-misses.js';
 export { durationText, readDuration } from './values/typed-duration.js';

@@ -108,6 +108,13 @@ export const marks = {
   drainRefused: 'inplace.gardener.cloud/drain-refused',
   /** How far a slow drain has come and what holds it up, as JSON. Opaque. */
   drain: 'inplace.gardener.cloud/drain',
+  /**
+   * Lets a control plane node reboot only while the others are healthy. The order comes with `ask`. Before it reboots, the agent writes
+   * `asked` and waits. The controller answers `seen TIME`, and then `agreed`. Without the annotation, the agent does not wait.
+   */
+  reboot: 'inplace.gardener.cloud/reboot',
+  /** Since when a node of a pool without Machines has been waiting for its update, RFC 3339. */
+  waitingSince: 'inplace.gardener.cloud/waiting-since',
   /** gardenlet, in pools that it updates by itself: the node's agent asks to be drained. Nodes with this or the next one are gardenlet's. */
   gardenletNeedsDrain: 'in-place-update.node-agent.gardener.cloud/needs-drain',
   /** gardenlet: since when it drains the node, RFC 3339. */

@@ -20,6 +20,7 @@ export { dotDiagram, mermaidDiagram, svgDiagram } from './node/diagram.js';
 export type { EncodeContext } from './node/encode.js';
 export type { Finding } from './node/lint.js';
 export { claimId, type Claim, type NodeMarks, type Result } from './node/marks.js';
+export { type Heartbeats, observeLeases } from './node/heartbeats.js';
 export { hasRelevantChange } from './rollout/observe/relevant-change.js';
 export type { NodeTransition } from './node/next.js';
 export type { NodePatch } from './node/patch.js';

@@ -19,5 +19,14 @@ type Labelled = { readonly metadata?: Pick<ObjectMeta, 'labels'> };
 export const selectsNode = ({ spec }: { readonly spec: { readonly nodeSelector: LabelSelector } }, { metadata }: Labelled): boolean =>
   metadata?.labels?.[marks.pool] === undefined && matches(spec.nodeSelector, metadata?.labels ?? {});
 
-/** Whether a node has the role label of the control plane, which a kubelet cannot set. */
-export const isControlPlaneNode = ({ metadata }: Labelled): boolean => metadata?.labels?.[marks.controlPlane] !== undefined;
+/** The labels of nodes that vote or serve the API: as kubeadm, older kubeadm, k3s and RKE2, and MicroK8s show them. */
+export const controlPlaneLabels: readonly string[] = [
+  marks.controlPlane,
+  'node-role.kubernetes.io/master',
+  'node-role.kubernetes.io/etcd',
+  'node.kubernetes.io/microk8s-controlplane',
+];
+
+/** Whether a node has one of the `controlPlaneLabels`. */
+export const isControlPlaneNode = ({ metadata }: Labelled): boolean =>
+  controlPlaneLabels.some((key) => metadata?.labels?.[key] !== undefined);

@@ -2,6 +2,7 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { Disruptions } from '../drain/disruptions.js';
 import type { PersistentVolume } from '../drain/local-volumes.js';
 import type { EvictionAnswer } from '../drain/plan.js';
+import type { Heartbeats } from '../node/heartbeats.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
@@ -28,6 +29,8 @@ export interface ClusterFacts {
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
+  readonly heartbeats?: Heartbeats | undefined;
+  readonly resourceSlices?: readonly object[] | undefined;
 }
 
 /** Which nodes a driver rolls, and what it has stored about them. */

@@ -10,6 +10,7 @@ import {
 } from '@gardener-inplace/api';
 import { volumeList } from '../../drain/local-volumes.js';
 import type { EvictionAnswer } from '../../drain/plan.js';
+import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Leader } from '../../objects/leader.js';
 import { inOrder, type ObjectInput, readList } from '../../objects/read.js';
 import { flag, list, map, object, readAs, type Shape, text, type Unreadable } from '../../objects/shape.js';
@@ -43,6 +44,10 @@ export interface PoolSnapshot {
   readonly budgets?: readonly PodDisruptionBudget[];
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
   readonly volumes?: readonly object[];
+  /** What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node objects alone. */
+  readonly heartbeats?: Heartbeats;
+  /** The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are not compared. */
+  readonly resourceSlices?: readonly object[];
   /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
   readonly awayElsewhere?: readonly string[];
   /** The nodes outside the pool. They may take its pods, and only one control plane node of all may be away. */

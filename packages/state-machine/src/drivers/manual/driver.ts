@@ -67,6 +67,8 @@ export function rolloutOfConductor(
       replicas: snapshot.replicas,
       answers: readAs(snapshot.answers, factShapes.answers).value as ConductorSnapshot['answers'],
       unwritable: snapshot.unwritable,
+      heartbeats: readAs(snapshot.heartbeats, factShapes.heartbeats).value as ConductorSnapshot['heartbeats'],
+      resourceSlices: snapshot.resourceSlices,
     },
     podsOn: indexPods(view.pods),
   };

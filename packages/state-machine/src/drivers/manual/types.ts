@@ -1,5 +1,6 @@
 import type { Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '../../drain/plan.js';
+import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../rollout/gates/calls/types.js';
@@ -27,6 +28,10 @@ export interface ConductorSnapshot {
   readonly budgets: readonly Input<PodDisruptionBudget>[];
   /** PersistentVolumes, to skip a node whose drain can only end by force. May come from a cache. Default: not checked. */
   readonly volumes?: readonly object[] | undefined;
+  /** What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node objects alone. */
+  readonly heartbeats?: Heartbeats | undefined;
+  /** The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are not compared. */
+  readonly resourceSlices?: readonly object[] | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`. Needed for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */

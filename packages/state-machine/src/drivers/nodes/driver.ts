@@ -66,7 +66,8 @@ export interface Overlay {
 
 /** The rollout of a pool of nodes without Machines. */
 export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions, overlay?: Overlay) {
-  const { target, evictions, replicas, shootInfo, answers, unwritable } = snapshot;
+  const { target, evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices } = snapshot;
+  const facts = { evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices };
   const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
   const names = new Set(members.map(nameOf));
   const others = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
@@ -93,7 +94,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     record,
     slots,
     setAside: new Map(Object.entries(snapshot.setAside ?? {})),
-    cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, evictions, replicas, shootInfo, answers, unwritable },
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, ...facts },
     podsOn: indexPods(pods),
     ...overlay?.pool,
   };

@@ -20,6 +20,8 @@ const optionalFields: readonly (keyof NodesSnapshot)[] = [
   'answers',
   'setAside',
   'unwritable',
+  'heartbeats',
+  'resourceSlices',
 ];
 
 const isDecision = (entry: unknown): boolean => isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
@@ -29,6 +31,7 @@ const maps: readonly (readonly [field: keyof NodesSnapshot, fits: Shape['fits'],
   ['replicas', factShapes.replicas.fits, 'integers by workload UID'],
   ['answers', factShapes.answers.fits, 'answers by call id, each with isOk, detail and at'],
   ['unwritable', factShapes.unwritable.fits, 'causes by node name'],
+  ['heartbeats', factShapes.heartbeats.fits, 'what observeLeases returns'],
   ['shootInfo', factShapes.shootInfo.fits, 'strings'],
   [
     'setAside',

@@ -1,5 +1,6 @@
 import type { InPlacePool, InPlacePoolStatus, Input, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { EvictionAnswer } from '../../drain/plan.js';
+import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Phase } from '../../node/phase.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
@@ -29,6 +30,10 @@ export interface NodesSnapshot {
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
   readonly volumes?: readonly object[] | undefined;
+  /** What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node objects alone. */
+  readonly heartbeats?: Heartbeats | undefined;
+  /** The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are not compared. */
+  readonly resourceSlices?: readonly object[] | undefined;
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. Without it, that window stays closed. */
@@ -85,7 +90,7 @@ export interface NodesPlan {
 /** An InPlacePool and the cluster around it. The objects may come from any client or cache. */
 export interface InPlacePoolSnapshot extends Pick<
   NodesSnapshot,
-  'pods' | 'budgets' | 'evictions' | 'volumes' | 'replicas' | 'answers' | 'unwritable'
+  'pods' | 'budgets' | 'evictions' | 'volumes' | 'replicas' | 'answers' | 'unwritable' | 'heartbeats' | 'resourceSlices'
 > {
   /** The pool to plan. It must match the schema. */
   readonly pool: InPlacePool;
