@@ -34,8 +34,8 @@ export interface EncodeContext {
   readonly keepsSelection?: boolean;
 }
 
-/** Not in the table of transitions: whether a node is tainted depends on more than its phase. */
-export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint';
+/** Not in the table of transitions: these depend on more than the node's phase. */
+export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint' | 'ask before reboot' | 'join queue';
 
 interface Context extends EncodeContext {
   /** Names the pool on its candidates. */
@@ -105,6 +105,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.taintsBefore] = null;
     draft.annotations[marks.drain] = null;
+    draft.annotations[marks.reboot] = null;
+  },
+  'ask before reboot': (draft) => {
+    draft.annotations[marks.reboot] = 'ask';
+  },
+  'join queue': (draft, _, { now }) => {
+    draft.annotations[marks.waitingSince] = now;
   },
   'count rejection': (draft, found) => {
     draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);
@@ -123,6 +130,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'add ready': (draft, found, { vocabulary, now }) => {
     if (found.claim !== undefined) draft.annotations[marks.readyFor] = claimId(found.claim);
     draft.annotations[marks.readySince] = now;
+    draft.annotations[marks.reboot] = null;
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
     else draft.condition = conditionAt('ReadyForUpdate', now);
   },
@@ -165,6 +173,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'clear marks': (draft, found, context, node) => {
     draft.labels[marks.candidate] = null;
     draft.annotations[marks.drainRefused] = null;
+    draft.annotations[marks.waitingSince] = null;
     for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) writers[effect](draft, found, context, node);
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;

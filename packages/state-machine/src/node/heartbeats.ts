@@ -5,6 +5,7 @@ import { isReady, nameOf, own } from '../objects/helpers.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
 import { integer, object, readAs, text } from '../objects/shape.js';
 import { isMoment } from '../objects/time.js';
+import type { NodeMarks } from './marks.js';
 
 /** What successive reads have shown of one kubelet's Lease. Times are RFC 3339. */
 interface Heartbeat {
@@ -65,3 +66,16 @@ export function observeLeases(
 }
 
 export const isSilent = (heartbeats: Heartbeats | undefined, node: string): boolean => own(heartbeats, node)?.isSilent === true;
+
+/**
+ * Whether the kubelet is known to have run since the node's last update ended, or there is no Lease to tell. A boot ID other than the one
+ * that the update began with shows that too, and saves waiting for a renewal.
+ */
+export function hasShownLife(heartbeats: Heartbeats | undefined, node: Node, { attempt }: NodeMarks): boolean {
+  const found = own(heartbeats, nameOf(node));
+  if (found === undefined) return true;
+  const { ended, bootID } = attempt ?? {};
+  const hasBooted = (node.status?.nodeInfo?.bootID || bootID) !== bootID;
+  const isLater = (time = ''): boolean => Date.parse(time) >= Date.parse(ended ?? '');
+  return !found.isSilent && (!isMoment(ended ?? '') || hasBooted || isLater(found.renewTime) || isLater(found.aliveAfter));
+}

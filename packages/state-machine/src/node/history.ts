@@ -1,5 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { isMoment, isoTime } from '../objects/time.js';
+import type { NodeState } from './decode.js';
 import type { NodeMarks } from './marks.js';
 
 /** Milliseconds since the epoch. */
@@ -22,9 +23,11 @@ export function updateTimes({ attempt, reason, reasonSince }: NodeMarks, since: 
 /** The same for the last update of a node that has been released. */
 export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => updateTimes(found, found.lastUpdate?.split('@').at(-1));
 
-/** When the last update of a released node ended. Without a claim of ours, only Gardener's condition shows that. */
-export const successTime = (found: NodeMarks): number | undefined =>
-  lastUpdateTimes(found)?.ended ?? (found.reason === 'UpdateSuccessful' ? Date.parse(found.reasonSince ?? '') || undefined : undefined);
+/** When the last update of a released node ended. A slot that was given back has no end. Without a claim, only Gardener's condition does. */
+export function successTime(found: NodeMarks): number | undefined {
+  const { begun = 0, ended = 0 } = lastUpdateTimes(found) ?? {};
+  return ended > begun ? ended : (found.reason === 'UpdateSuccessful' && Date.parse(found.reasonSince ?? '')) || undefined;
+}
 
 /** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
 export function hasOpenAttempt(found: NodeMarks): boolean {
@@ -33,6 +36,10 @@ export function hasOpenAttempt(found: NodeMarks): boolean {
   if (attempt.target === claim?.target) return true;
   return !lastUpdate.startsWith(`${attempt.target}@`) && Date.parse(attempt.started) >= (lastUpdateTimes(found)?.begun ?? 0);
 }
+
+/** Whether an update has failed on the node, or has begun and is waiting to be run again. Such a node must not return to service. */
+export const isHalfUpdated = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
+  phase === 'Failed' || ((phase === 'Draining' || phase === 'Ready') && hasOpenAttempt(found));
 
 /**
  * The start time of a new claim. Usually now, but never before the end of the last attempt or the start of the last claim, whose clocks may

@@ -7,8 +7,8 @@ import { lastUpdateTimes, refusalOf } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { readableBudget, readableNode } from '../objects/read.js';
-import { minute } from '../objects/time.js';
-import { timeoutMilliseconds } from '../rollout/observe/nothing-starts.js';
+import { day } from '../objects/time.js';
+import { crashedWithin, symptomOf } from '../rollout/observe/pods.js';
 import type { RolloutProgress } from '../rollout/record/progress.js';
 import { PodLists, type PodSource } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
@@ -67,13 +67,19 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
   const described =
     about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
-  const proving = rolling.flatMap((pool) => updatedWithin(pool, timeoutMilliseconds, now));
+  const proving = rolling.flatMap((pool) => [...updatedWithin(pool, day, now), ...pool.members.filter(({ updatedAt }) => updatedAt)]);
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
   // Whether the obstacle of a node that was given back has changed depends on the pods of the whole pool.
   const setBack = rolling.flatMap((pool) => (pool.members.some((each) => refusalOf(each.node)) ? pool.members : []));
   await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers, ...setBack]), ...progress.flatMap(judgedIn)]);
+  // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried by the first node that has pods.
+  const isCompared = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
+  const judged = new Set([...namesOf(proving), ...progress.flatMap(judgedIn)]);
+  const isTrialDue = progress.some(({ canaries, trial }) => canaries.length > 0 && trial?.outcome === undefined);
+  if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
+    await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
   for (const each of progress) await readEvicted(lists, each);
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
@@ -89,10 +95,11 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
 const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] => nodes.map(({ name }) => name);
 const nodeOf = ({ node }: PoolNode): Node => node;
 
-const judgedIn = ({ tracked = [], closed = [], running, canaries, lastWave }: RolloutProgress): readonly string[] => [
+const judgedIn = ({ tracked = [], closed = [], running, canaries, lastWave, ill = {} }: RolloutProgress): readonly string[] => [
   ...namesOf([...tracked, ...closed, ...running]),
   ...canaries,
   ...lastWave,
+  ...Object.keys(ill),
 ];
 
 const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
@@ -104,7 +111,7 @@ const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): re
 /** The nodes of a rollout, and for a day those of the last one. */
 const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [
   ...pool.pending,
-  ...updatedWithin(pool, isRolling ? Infinity : 24 * 60 * minute, now),
+  ...updatedWithin(pool, isRolling ? Infinity : day, now),
 ];
 
 /**

@@ -7,7 +7,7 @@ import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
 import { groupBy, own } from '../objects/helpers.js';
-import { failingPods } from '../rollout/observe/nothing-starts.js';
+import { nothingStarts } from '../rollout/observe/pods.js';
 import { ownerOf, workloadNamed } from '../rollout/observe/workloads.js';
 import type { RolloutProgress } from '../rollout/record/progress.js';
 import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js';
@@ -95,22 +95,9 @@ export async function readEvicted(lists: PodLists, { workloads, workloadFacts = 
  */
 export async function readFailing(lists: PodLists, updated: readonly string[]): Promise<void> {
   if (!updated.every((name) => lists.hasNode(name))) await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
-  const checked = new Set<string>();
-  while (!lists.isComplete) {
-    const on = indexPods(lists.pods);
-    // As if their workloads ran elsewhere, which is read next.
-    const failingOn = (name: string): readonly Pod[] => failingPods(on(name), on(name).map(asRunning));
-    const suspects = updated.filter((name) => !checked.has(name) && failingOn(name).length > 0);
-    if (suspects.length === 0) return;
-    const whole = suspects.filter((name) => lists.hasNode(name));
-    for (const name of whole) checked.add(name);
-    await lists.readNodes(suspects);
-    const undecided = whole.filter((name) => failingPods(on(name), []).length === 0);
-    await readWorkloads(lists, undecided.flatMap(failingOn).map(ownerOf));
-  }
+  const on = indexPods(lists.isComplete ? [] : lists.pods);
+  await lists.readNodes(updated.filter((name) => nothingStarts(on(name), 1)));
 }
-
-const asRunning = (pod: Pod): Pod => ({ ...pod, status: { phase: 'Running' } });
 
 const podsOf = (...budgets: readonly PodDisruptionBudget[]): PodQuery =>
   selected(budgets[0]?.metadata?.namespace ?? '', ...budgets.map(({ spec }) => spec?.selector ?? {}));

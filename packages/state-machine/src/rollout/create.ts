@@ -13,7 +13,7 @@ import { recordedActions } from './gates/calls/calls.js';
 import { candidatesOf, startsOf } from './gates/candidates.js';
 import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';
-import { isMeltdown, resolveLimit } from './gates/limit.js';
+import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
 import { setbacksOf } from './gates/setbacks.js';
 import { automatic, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlot } from './observe/nodes.js';
@@ -34,6 +34,7 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     rules: lazy(() => rulesOf(scheduleOf(rollout))),
     targets: lazy(() => driver.followTargets(rollout.rules())),
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
+    silenceOn: silenceIn(pool),
     disruptions: driver.disruptions,
     controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
     updatesAround: lazy(() => updatesAround(pool)),

@@ -9,7 +9,7 @@ import type { Rules } from '../policy/rules.js';
 import type { Call, CallAnswer } from './gates/calls/types.js';
 import type { Gate } from './gates/gate.js';
 import type { RolloutNode, Setback } from './node.js';
-import type { RolloutProgress } from './record/progress.js';
+import type { PoolMemory, RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
 import type { SetAsideNodes } from './record/set-aside.js';
 
@@ -62,7 +62,10 @@ export interface NodeGroup {
 }
 
 /** What the gates ask of every driver. It is only ever called with its own nodes. One that drains nodes is an `UpdateDriver`. */
-export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<StartInput, 'staging' | 'restartsOpenNodes' | 'missingCount'> {
+export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
+  StartInput,
+  'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding'
+> {
   readonly limit: Budget;
   /** Why the objects of the pool cannot be trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
@@ -88,7 +91,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<StartI
 }
 
 /** The stored progress, as far as it applies to the current target. */
-export interface Targets extends Pick<StartInput, 'progress' | 'isNewRollout' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
+export interface Targets
+  extends Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
   readonly changing?: { readonly since: string; readonly blocker: BlockerOfPolicy };
 }
@@ -112,6 +116,8 @@ export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends D
   readonly now: string;
   /** More nodes are down than a rollout accounts for, so nothing is done to a node because it is down. */
   readonly isMeltdown: boolean;
+  /** Why no pod may be asked to leave a node: its kubelet or most kubelets are silent. */
+  readonly silenceOn: (node: string) => Blocker | undefined;
   readonly disruptions: Disruptions;
   /** Undefined if the pool has no control plane node. */
   readonly controlPlane: () => ControlPlane | undefined;
@@ -184,9 +190,17 @@ export interface ControlPlaneNode {
 export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 
 /** What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it along a simulated clock. */
-export interface StartInput {
+export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceSlices'> {
   /** Every node of the pool that is not leaving. */
   readonly nodes: readonly RolloutNode[];
+  /** The same with those that are leaving. A forecast leaves it out, and so takes updated nodes for well. */
+  readonly members?: readonly RolloutNode[] | undefined;
+  /** What the previous call returned. It is read if there is no `progress`. */
+  readonly memory?: PoolMemory | undefined;
+  /** The pool's hosts ask for updates one by one, again and again. */
+  readonly isStanding?: boolean | undefined;
+  /** The pods that drains evict. Default: all. */
+  readonly podSelector?: string | undefined;
   /** Pods of the pool's nodes. With `waitForPods`, also the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
   readonly rules: Rules;
@@ -269,7 +283,7 @@ export type BlockerOfPolicy = Blocker<
   | 'OTHER_ZONE_FIRST'
 >;
 
-/** The `PoolWarning` about nodes that fit no window. */
+/** The `PoolWarning` about nodes that fit no window. That about a canary without a workload has the same fields. */
 export interface WindowWarning {
   readonly code: 'FITS_NO_WINDOW';
   readonly detail: string;
@@ -295,6 +309,12 @@ export interface Starts {
   /** When the answer changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
   readonly warnings?: readonly WindowWarning[];
+  /** What the node that tries the canary waits for. */
+  readonly trial?: Blocker | undefined;
+  /** Names a pod that has moved to an updated node, and fails there. */
+  readonly harm?: string | undefined;
+  /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill. */
+  readonly memory?: PoolMemory | undefined;
   /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
   readonly progress: RolloutProgress | undefined;
 }

@@ -129,8 +129,7 @@ describe('a waiting node depends on an updated one', () => {
   const bystanders = Array.from({ length: 100 }, (_, index): Node => ({ metadata: { name: `other-${index}` } }));
 
   it.each<[string, PoolPolicy, number, boolean]>([
-    ['for half an hour, in case nothing starts there', {}, 29, true],
-    ['no longer after that', {}, 31, false],
+    ['for as long as the rollout runs', {}, 2000, true],
     ['while that is a canary', { canary: 1, soak: '2h' }, 90, true],
   ])('%s', async (_, policy, minutes, isRead) => {
     const pool = drive(labelledPool({ nodes: 4 }), policy);

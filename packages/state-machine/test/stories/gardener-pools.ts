@@ -24,6 +24,7 @@ export class Controlled extends Rollout {
     const [pods, otherPods] = [all.filter(isHere), all.filter((pod) => !isHere(pod))];
     return {
       ...this.control,
+      ...this.facts,
       nodes,
       otherNodes,
       volumes: this.volumes,
@@ -117,6 +118,7 @@ export class Conducted extends Rollout {
   snapshot() {
     const { lease, pods, budgets, replicas, isAfterGap, answers } = this;
     return {
+      ...this.facts,
       pool: 'gpu',
       lease,
       nodes: [...this.nodes, ...this.otherNodes],

@@ -37,7 +37,7 @@ export class Plain extends WithoutGardener {
     const { pods, budgets, replicas, answers, evictions } = this;
     const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes], volumes: this.volumes };
     const stored = { target: `v${this.version}`, record: this.stored, setAside: Object.fromEntries(this.aside) };
-    return { ...nodes, ...stored, pods, budgets, replicas, answers, evictions };
+    return { ...nodes, ...stored, ...this.facts, pods, budgets, replicas, answers, evictions };
   }
 
   plan() {
@@ -88,6 +88,7 @@ export class InPlace extends WithoutGardener {
       answers,
       evictions,
       review,
+      ...this.facts,
     };
   }
 

@@ -18,13 +18,7 @@ export const callsPass = (passes: (call: Call) => boolean | undefined) => (pool:
 /** The first node is back, and the two applications that land on it have this status. */
 const newPods = (status: object) => (pool: Rollout) => (pool.pods = ['web', 'api'].map((app) => podOf('ReplicaSet', app, first, status)));
 
-const firstSucceeds = (pool: Rollout) => {
-  pool.after(0);
-  pool.minute += 10;
-  pool.succeed(first);
-  // The pods that follow can only land once the node is back in service.
-  while (pool.node(first).spec?.unschedulable) pool.step();
-};
+const firstSucceeds = (pool: Rollout) => pool.release(first);
 
 const damages = {
   'is no JSON': () => '{"selected":',
@@ -141,7 +135,7 @@ export const trouble: readonly Story[] = [
     notFor: 'schedule',
     steps: [
       [inTurn(comesBack(first, {}), comesBack(second, gpus('0'))), '1 2 → rolling: 2 NODE_WORSE'],
-      [inTurn((pool) => pool.newVersion(), comesBack(second, gpus('8'))), '2 1 3 → done'],
+      [inTurn((pool) => pool.newVersion(), comesBack(second, gpus('8'))), '2 1 3 → done', { longestWaiter: '2 3 1 → done' }],
     ],
   },
   {

@@ -46,6 +46,7 @@ export abstract class Rollout {
   budgets: readonly PodDisruptionBudget[] = [];
   replicas: Readonly<Record<string, number>> = {};
   answers: Readonly<Record<string, CallAnswer>> = {};
+  facts: Pick<PoolSnapshot, 'heartbeats' | 'resourceSlices'> = {};
   /** Undefined if the program keeps no answers to evictions. */
   evictions: Readonly<Record<string, library.EvictionAnswer>> | undefined;
   /** Why the server refuses to evict a pod. By default every budget covers every pod. */
@@ -123,6 +124,15 @@ export abstract class Rollout {
     this.after(0);
     this.minute += 10;
     return this.succeed(name).change(name, patch).after(0);
+  }
+
+  /** The same up to the moment in which the node takes pods again. The next one has not started. */
+  release(name: string): this {
+    this.after(0);
+    this.minute += 10;
+    this.succeed(name);
+    for (let round = 0; round < 20 && this.node(name).spec?.unschedulable; round += 1) this.step();
+    return this;
   }
 
   /** The nodes whose agents may begin. */

@@ -7,6 +7,7 @@ import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../rollout/gates/control-plane.js';
 import { requestGate } from '../../rollout/gates/gates.js';
+import { awaitedTrial, whyCalledOff } from '../../rollout/observe/trial.js';
 import { drainOf } from '../../rollout/steps/drain.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { ObservedNode } from './observe.js';
@@ -47,7 +48,7 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
     return [nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } })];
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
   const isUnwanted = since === undefined || requestGate(node, rollout) !== undefined || view.started.get(name)?.isSuperseded === true;
-  if (isUnwanted || found.cordonOwner !== view.owner) return releaseWrites(each, view.owner);
+  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined) return releaseWrites(each, view.owner);
 
   const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(rollout, each)!;
   if (cluster.evictions === undefined) {
@@ -69,7 +70,11 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
   const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
   const isForced = !isGuarded && plan.end.length + plan.remove.length > 0;
-  if (!(plan.isDrained || isForced) || each.isBeingRemoved || quorumBlocker(rollout, each) !== undefined) {
+  if (
+    !(plan.isDrained ? awaitedTrial(rollout, each) === undefined : isForced) ||
+    each.isBeingRemoved ||
+    quorumBlocker(rollout, each) !== undefined
+  ) {
     const { writes } = drainWrites({ ...plan, end: [], remove: [] }, now);
     return [...having('note', before), ...having('drain', writes), ...having('note', after)];
   }

@@ -6,7 +6,6 @@ import type { PoolNode } from '../../node/pool-node.js';
 import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../rollout/gates/calls/types.js';
 import { isAsked } from '../../rollout/gates/staging.js';
-import { failingPods, startMilliseconds } from '../../rollout/observe/nothing-starts.js';
 import { parseProgress } from '../../rollout/record/progress.js';
 import { isLeftOut } from '../../rollout/record/set-aside.js';
 import { type Evidence, evidenceOf } from '../../rollout/status/evidence.js';
@@ -15,7 +14,7 @@ import {
   closedWarnings,
   type NodeReport,
   nodeReport,
-  nothingStarts,
+  startWarnings,
   type PoolWarning,
   setAsideWarnings,
 } from '../../rollout/status/report.js';
@@ -111,7 +110,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     limit,
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
     warnings: [
-      ...members.flatMap((member) => warningsOn(member, pool, now)),
+      ...members.flatMap((member) => (member.updatedAt === undefined ? [] : startWarnings(member, member.pods, now))),
       ...(plan?.warnings ?? []),
       ...closedWarnings(members),
       ...setAsideWarnings(setAside, names),
@@ -172,9 +171,3 @@ const storedPolicyUnreadable = (error: string): PoolWarning => ({
   detail: `the policy of the running rollout cannot be read: ${error}`,
   help: 'upgrade, or pass a policy',
 });
-
-function warningsOn({ name, pods, updatedAt }: PoolNode, { cluster }: NodePool, now: string): readonly PoolWarning[] {
-  const isOld = (time = now): boolean => Date.parse(now) - Date.parse(time) >= startMilliseconds;
-  const failing = isOld(updatedAt) ? failingPods(pods, cluster.pods) : [];
-  return failing.some(({ metadata }) => isOld(metadata?.creationTimestamp)) ? [nothingStarts({ node: name, pods: failing.length })] : [];
-}

@@ -2,6 +2,7 @@ import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { decodeNode, isAtWork, type NodeState } from '../../node/decode.js';
+import { isHalfUpdated } from '../../node/history.js';
 import { annotationsOf, isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { poolNodeOf } from '../../node/pool-node.js';
@@ -16,6 +17,7 @@ import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
 import { limitOfPolicy, outageOf, useOfLimit } from '../../rollout/gates/limit.js';
 import type { NodeFacts, RolloutNode } from '../../rollout/node.js';
 import { hasSlot, removalOfLeaving, withStanding } from '../../rollout/observe/nodes.js';
+import { noProgress, type PoolMemory, readProgress } from '../../rollout/record/progress.js';
 import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../rollout/record/record.js';
 import { isLeftOut } from '../../rollout/record/set-aside.js';
 import type { Success, UpdateDriver } from '../../rollout/steps/driver.js';
@@ -31,11 +33,22 @@ export interface NodesRecord extends PoolRecord {
   readonly id?: string | undefined;
   /** The last generation of an InPlacePool that has been complete. */
   readonly completed?: number | undefined;
+  /** What a standing pool keeps between its rounds. */
+  readonly memory?: PoolMemory | undefined;
 }
 
-export function formatNodesRecord({ startedAt, id, completed, ...record }: NodesRecord, isAuto: boolean): string {
+export function formatNodesRecord({ startedAt, id, completed, memory, ...record }: NodesRecord, isAuto: boolean): string {
   const { progress, stall, ...slots } = JSON.parse(formatRecord(record)) as PoolRecord;
-  return JSON.stringify({ version: 1, startedAt, id, completed, ...slots, [isAuto ? 'progress' : progressByHand]: progress, stall });
+  return JSON.stringify({
+    version: 1,
+    startedAt,
+    id,
+    completed,
+    ...slots,
+    [isAuto ? 'progress' : progressByHand]: progress,
+    memory,
+    stall,
+  });
 }
 
 /** Undefined if any part is damaged. */
@@ -43,9 +56,11 @@ export function parseNodesRecord(text: string): NodesRecord | undefined {
   const value = parseJson(text);
   const record = wholeRecordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
-  const { startedAt, id, completed } = value;
+  const { startedAt, id, completed, memory } = value;
+  if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) return undefined;
   return {
     ...record,
+    memory,
     startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined,
     id: typeof id === 'string' ? id : undefined,
     completed: typeof completed === 'number' ? completed : undefined,
@@ -68,15 +83,18 @@ export interface Overlay {
 export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions, overlay?: Overlay) {
   const { target, evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices } = snapshot;
   const facts = { evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices };
-  const { nodes: members, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
-  const names = new Set(members.map(nameOf));
-  const others = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
-  const byName = new Map([...members, ...others].map((node) => [nameOf(node), node]));
+  const { nodes: given, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
+  const names = new Set(given.map(nameOf));
+  const outside = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
-  const states = members.map((node) => ({ node, target, ...decodeNode(node) }));
-  const left = others.flatMap((node) =>
-    (overlay?.hasClaimed(node) ?? hasOurClaim(record, node)) ? { node, target, ...decodeNode(node) } : [],
-  );
+  const stateOf = (node: Node) => ({ node, target, ...decodeNode(node) });
+  const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);
+  // A label must not erase a failure, so such a node stays in the pool until a person sets it aside.
+  const kept = claimed.filter((each) => isHalfUpdated(each) && own(snapshot.setAside, nameOf(each.node)) === undefined);
+  const left = claimed.filter((each) => !isHalfUpdated(each));
+  for (const { node } of kept) names.add(nameOf(node));
+  const [states, others] = [[...given.map(stateOf), ...kept], outside.filter((node) => !names.has(nameOf(node)))];
+  const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
   const slots = slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]);
   const nodes = states
     .map((state) => rolloutNodeOf(state, slots, options))
@@ -107,7 +125,11 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
         .filter((each) => !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name))
         .map(({ name, node }) => `${name} (${outageOf(node)})`),
 
-    followTargets: () => ({ progress: record?.progress, isNewRollout: record !== undefined && record.templateHash !== target }),
+    followTargets: () => ({
+      progress: record?.progress,
+      memory: record?.memory,
+      isNewRollout: record !== undefined && record.templateHash !== target,
+    }),
     disruptions: disruptionsOfPool(pool, policy, Date.parse(record?.startedAt ?? now)),
     staging: {},
     deadlineOf: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,

@@ -1,5 +1,7 @@
 import { type InPlacePool, marks, type Node, requireTimestamp } from '@gardener-inplace/api';
+import { selectsNode } from '@gardener-inplace/api/helpers';
 import { decodeNode, isAtWork } from '../../node/decode.js';
+import { isHalfUpdated } from '../../node/history.js';
 import { annotationsOf } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
 import { poolAnnotation } from '../../node/soft-taint.js';
@@ -17,15 +19,17 @@ const traces = [marks.lastUpdate, marks.attempt, marks.hostReport, marks.staging
 
 /**
  * Gives back the nodes of InPlacePools that were deleted: our cordon, taints, labels and annotations go. A node whose agent is at work
- * stays cordoned until the agent has reported.
+ * stays cordoned until the agent has reported. One that has failed or is half updated stays cordoned, with the reason on it.
  *
  * @param pools every InPlacePool of the cluster
+ * @param releasesFailed whether a person has asked to give those back too. Default: false.
  * @example for (const { writes } of planOrphanedNodes(nodes, pools, new Date())) await send(writes);
  */
 export function planOrphanedNodes(
   nodes: readonly ObjectInput<Node>[],
-  pools: readonly Pick<InPlacePool, 'metadata'>[],
+  pools: readonly (Pick<InPlacePool, 'metadata'> & Partial<Pick<InPlacePool, 'spec'>>)[],
   time: string | Date,
+  releasesFailed = false,
 ): readonly Decision[] {
   const now = requireTimestamp(time, 'planOrphanedNodes: now');
   const names = new Set(pools.map(nameOf));
@@ -42,6 +46,12 @@ export function planOrphanedNodes(
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
     if (isTaken && isAtWork({ phase, marks: found })) return undefined;
+    if (isTaken && !releasesFailed && isHalfUpdated({ phase, marks: found })) {
+      const message = 'POOL_DELETED: the pool was deleted while this node was half updated';
+      const isDue = phase !== 'Failed' && !pools.some(({ spec }) => spec && selectsNode({ spec }, node));
+      const writes = isDue ? markNode(rollout, { node, marks: found }, ['add failure', 'close gate'], { message }) : [];
+      return decide('repair', `Node/${nameOf(node)}`, why, writes);
+    }
     if (isTaken) return opening(rollout, node) ?? giveBack(rollout, node, why);
     // A canary stays protected for its soak.
     const release = phase === 'Idle' ? markNode(rollout, { node, marks: found }, ['release autoscaler']) : [];

@@ -80,6 +80,7 @@ export function planOf(
         // A node that has left or is set aside may be a candidate although the rollout is over.
         id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
         completed,
+        memory: rollout.driver.isStanding && progress === undefined ? rollout.starts().memory : undefined,
         stall,
       },
       rollout.isAuto,

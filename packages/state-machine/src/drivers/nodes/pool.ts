@@ -67,6 +67,11 @@ const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly strin
     ? []
     : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
 
+const notSelected = (node: string): Blocker =>
+  blocked('NO_REPORT', `the pool no longer selects ${node}, which its update has left unwell`, {
+    help: 'correct spec.nodeSelector or the labels of the node, or set it aside',
+  });
+
 export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
   const { pool, pools, nodes: given, review, ...facts } = snapshot;
   const name = nameOf(pool);
@@ -74,20 +79,24 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
   const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
-  const tracked = new Set(record?.progress?.tracked?.map((each) => each.name));
+  const { tracked: tracks = [], ill = {} } = { ...record?.memory, ...record?.progress };
+  const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
+  const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
   const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
   const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
   // An overlap must not erase what an update has done to a node.
   const leftAlone = new Set([...contested].filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
-  const members = selected.filter((node) => !leftAlone.has(node));
+  const isKept = (node: Node): boolean =>
+    unwell.has(nameOf(node)) && !setAside.has(nameOf(node)) && !pools.some((each) => selectsNode(each, node));
+  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(unwell.size > 0 ? all.filter(isKept) : [])];
   const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion };
   const answers = new Map(
     selected.map((node) => [nameOf(node), contested.has(node) ? overlapOn(node, pools) : answerOf(node, wanted, now)]),
   );
   const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
-  const target = targetOf(revision, record, members, outdated);
+  const target = targetOf(revision, record, [...members, ...all.filter(hasClaimed)], outdated);
   const unknown = (node: string): Blocker | undefined => {
-    const answer = answers.get(node);
+    const answer = answers.get(node) ?? notSelected(node);
     return typeof answer === 'string' ? undefined : answer;
   };
 
@@ -115,8 +124,11 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
-    const mayRetarget = (claim?.pool ?? name) === name && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
-    const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || unknown(each.name)?.code === 'POOL_OVERLAP');
+    // A node that another pool has left half updated changes hands when a person retries it.
+    const isOurs = (claim?.pool ?? name) === name || (each.phase === 'Draining' && hasOpenAttempt(each.marks));
+    const mayRetarget = isOurs && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
+    const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
+    const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
     const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
     return {
@@ -141,6 +153,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       driver: {
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },
+        isStanding: true,
         // The report says what the node has reached.
         hasStored: () => true,
       },

@@ -65,7 +65,9 @@ export class SimulatedPool {
       context,
       this.budgets,
     );
-    this.context = { ...context, pods: [], nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name) };
+    const isEmptied = (name: string): boolean => this.nodes.get(name)?.state === 'done' && context.nodeNamed(name)?.state !== 'done';
+    const podsOn: StartContext['podsOn'] = (name) => (isEmptied(name) ? [] : context.podsOn(name));
+    this.context = { ...context, pods: [], podsOn, nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name) };
   }
 
   get isBusy(): boolean {

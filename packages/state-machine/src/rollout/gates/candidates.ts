@@ -34,11 +34,14 @@ export const controlPlaneBlocker = ({ controlPlane, starts }: RolloutContext, { 
 /** What a rollout and its forecast have in common. */
 export function startInput(rollout: RolloutContext) {
   const { driver, cluster, setAside } = rollout;
-  const { progress, isNewRollout, isTargetKnown = true } = rollout.targets();
+  const { progress, memory, isNewRollout, isTargetKnown = true } = rollout.targets();
   return {
     nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
     rules: rollout.rules(),
     progress,
+    memory,
+    isStanding: driver.isStanding,
+    podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,
     isTargetKnown,
     shootInfo: cluster.shootInfo,
@@ -51,7 +54,7 @@ export function startInput(rollout: RolloutContext) {
 /** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
 export function startsOf(rollout: RolloutContext): Starts {
   const { driver, policy, now } = rollout;
-  const { pods = [], otherPods = [], replicas, answers } = rollout.cluster;
+  const { pods = [], otherPods = [], replicas, answers, heartbeats, resourceSlices } = rollout.cluster;
   const { targets, changing } = rollout.targets();
   const [halt, candidates, waits] = [rollout.halt(), rollout.candidates(), minReadyWaits(rollout)];
   const isHalted = (halt !== undefined && halt.code !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(rollout);
@@ -68,6 +71,9 @@ export function startsOf(rollout: RolloutContext): Starts {
     freeForPeople:
       chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
+    members: rollout.nodes,
+    heartbeats,
+    resourceSlices,
     replicas,
     answers,
     staging: driver.staging,
@@ -113,9 +119,11 @@ const isWorseNodeDue = (pool: Pool): boolean =>
       isTracked(pool, each),
   );
 
-/** Under the default policy the record stays small: it holds the tracked nodes, and nothing while there are none. */
-const withoutHistory = ({ tracked, baselines, podHoldSince, closed }: RolloutProgress): RolloutProgress | undefined =>
-  (tracked ?? podHoldSince ?? closed) === undefined ? undefined : { ...noProgress, tracked, baselines, podHoldSince, closed };
+/** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
+function withoutHistory({ tracked, baselines, podHoldSince, closed, wasReady, broken, ill }: RolloutProgress): RolloutProgress | undefined {
+  const kept = { tracked, baselines, podHoldSince, closed, wasReady, broken, ill };
+  return Object.values(kept).some(Boolean) ? { ...noProgress, ...kept } : undefined;
+}
 
 function* admit(rollout: RolloutContext, candidates: readonly RolloutNode[], ordered: readonly Node[]): Iterable<Node> {
   const byNode = new Map(candidates.map((each) => [each.node, each]));

@@ -1,16 +1,17 @@
 // etcd needs a majority of its members, so at most one control plane node is away, whatever the limit. gardenlet does the same
 // (gardener#15030). Setting a node aside does not make it vote: only a node that no longer exists can be given up.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { controlPlaneLabels, findCondition, isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { indexPods } from '../../drain/disruptions.js';
 import { mirrorAnnotation } from '../../drain/pods.js';
 import { decodeNode } from '../../node/decode.js';
 import { conductedSince } from '../../node/drain-note.js';
+import { isSilent } from '../../node/heartbeats.js';
 import { holdBlocker } from '../../node/hold.js';
 import { holdsSlot } from '../../node/phase.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
-import { isReady, isTerminating, nameOf, parseJson, podName } from '../../objects/helpers.js';
+import { isReady, isTerminating, nameOf, own, parseJson, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
@@ -20,10 +21,12 @@ type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
 
 const lasting = (cause: string, help: string): Trouble => ({ cause, help, isLasting: true });
-const remove = `if it has left the control plane, remove its label ${marks.controlPlane}`;
+const rolesOf = ({ metadata }: Node): string => controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined).join(' and ');
+const remove = (node: Node): string => `if it has left the control plane, remove its label ${rolesOf(node)}`;
 
 const updating: Trouble = { cause: 'is being updated' };
 const unproven: Trouble = { cause: 'has not proved healthy since its update' };
+const silent: Trouble = { cause: 'has not renewed its Lease', help: 'if this lasts, check its kubelet' };
 const failed = lasting('has failed its update', 'fix the cause, then retry its update');
 const lost = lasting('was lost in an update', 'bring it back, or remove its etcd member and set it aside as gone');
 
@@ -34,7 +37,7 @@ const lost = lasting('was lost in an update', 'bring it back, or remove its etcd
  */
 export function controlPlaneOf(
   members: readonly { readonly node: Node }[],
-  { nodes, otherNodes = [], pods = [], otherPods = [], awayElsewhere = [], otherRecords = [] }: ClusterFacts,
+  { nodes, otherNodes = [], pods = [], otherPods = [], awayElsewhere = [], otherRecords = [], heartbeats }: ClusterFacts,
   slots: Iterable<string>,
   now: string,
 ): ControlPlane | undefined {
@@ -45,14 +48,17 @@ export function controlPlaneOf(
   const tracks = records.flatMap(({ progress }) => progress?.tracked ?? []);
   const tracked = troubleOfTracks(tracks, (name) => byName.has(name));
   const podsOn = indexPods([...pods, ...otherPods].filter((pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined));
-  // What one node runs is expected of all, so a pod that is missing does not pass for a cluster without such pods, as with k3s.
-  const expected = components.filter((each) => [...byName.keys()].flatMap(podsOn).some((pod) => componentOf(pod) === each));
+  // What one node runs is expected of all with its roles, so a missing pod does not pass for a cluster without such pods, as with k3s.
+  const shown = (node: Node) => [...podsOn(nameOf(node)).map(componentOf), findCondition(node, voter)?.type];
+  const expectedOf = (node: Node) => [...byName.values()].filter((each) => rolesOf(each) === rolesOf(node)).flatMap(shown);
 
   const found = new Map<string, ControlPlaneNode>([...tracked].map(([name, trouble]) => [name, { trouble }]));
   for (const [name, node] of byName) {
     const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
     const inUpdate = phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
-    const trouble = inUpdate ?? troubleOfNode(node) ?? troubleOfPods(podsOn(name), expected) ?? tracked.get(name);
+    const silence = isSilent(heartbeats, name) ? silent : undefined;
+    const trouble =
+      inUpdate ?? troubleOfNode(node) ?? silence ?? troubleOfMember(node, podsOn(name), expectedOf(node)) ?? tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
     const isDraining = phase === 'Draining' && isReady(node);
     found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining });
@@ -61,23 +67,27 @@ export function controlPlaneOf(
 }
 
 function troubleOfNode(node: Node): Trouble | undefined {
-  if (!isReady(node)) return lasting('is not ready', `repair it, or ${remove}`);
+  if (!isReady(node)) return lasting('is not ready', `repair it, or ${remove(node)}`);
   if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
-  return node.spec?.unschedulable === true ? lasting('is cordoned', `uncordon it, or ${remove}`) : undefined;
+  return node.spec?.unschedulable === true ? lasting('is cordoned', `uncordon it, or ${remove(node)}`) : undefined;
 }
 
 const components = ['etcd', 'kube-apiserver'] as const;
+/** k3s and RKE2 report the health of a node's etcd member in this condition (k3s, pkg/etcd/etcd.go). */
+const voter = 'EtcdIsVoter';
 
 /** A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE` with gardenadm. */
 const componentOf = (pod: Pod): string | undefined =>
   pod.metadata?.annotations?.[mirrorAnnotation] === undefined ? undefined : components.find((each) => nameOf(pod).startsWith(`${each}-`));
 
-function troubleOfPods(pods: readonly Pod[], expected: readonly string[]): Trouble | undefined {
+function troubleOfMember(node: Node, pods: readonly Pod[], expected: readonly (string | undefined)[]): Trouble | undefined {
+  if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True')
+    return { cause: `does not have the condition ${voter}=True`, help: 'if this lasts, check its etcd member' };
   const [unready] = pods.flatMap((pod) => (isReady(pod) && !isTerminating(pod) ? [] : podName(pod))).sort();
   if (unready !== undefined) return { cause: `has the pod ${unready}, which is not ready`, help: 'if this lasts, check that pod' };
-  const missing = expected.find((each) => !pods.some((pod) => componentOf(pod) === each));
+  const missing = components.find((each) => expected.includes(each) && !pods.some((pod) => componentOf(pod) === each));
   if (missing === undefined) return undefined;
-  return { cause: `has no ${missing} pod, unlike other control plane nodes`, help: `if this lasts, check its kubelet, or ${remove}` };
+  return { cause: `has no ${missing} pod, unlike other control plane nodes`, help: `if this lasts, check its kubelet, or ${remove(node)}` };
 }
 
 /** Only its track remembers that a node which no longer exists belonged to the control plane. */
@@ -135,6 +145,21 @@ export function quorumBlocker({ controlPlane }: RolloutContext, { name, node }: 
   for (const [other, { trouble, isDraining }] of controlPlane() ?? [])
     if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) return waitingFor(other, trouble);
   return undefined;
+}
+
+/** When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent waits for an answer. */
+export const rebootRequest = ({ node }: Pick<RolloutNode, 'node'>): string | undefined =>
+  /^(?:seen (?=.)|(?=asked$))(.*)/.exec(node.metadata?.annotations?.[marks.reboot] ?? '')?.[1];
+
+/** Why a node that has asked must not reboot yet. An update can take long, so what was known at its start no longer counts. */
+export function rebootBlocker(rollout: RolloutContext, each: RolloutNode): BlockerOfPolicy | undefined {
+  const isUnheard = (name: string): boolean => {
+    const heartbeat = name === each.name ? undefined : own(rollout.cluster.heartbeats, name);
+    return heartbeat !== undefined && !(Date.parse(heartbeat.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
+  };
+  const unheard = [...(rollout.controlPlane()?.keys() ?? [])].find(isUnheard);
+  const cause = `has not renewed its Lease since ${each.name} asked to reboot`;
+  return quorumBlocker(rollout, each) ?? (unheard === undefined ? undefined : waitingFor(unheard, { ...silent, cause }));
 }
 
 /** Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the first node by name keeps its own. */

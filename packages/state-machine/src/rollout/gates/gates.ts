@@ -1,24 +1,33 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
 // To add a gate, add its function to a list here and its code to objects/blocker-codes.ts.
 import type { Node } from '@gardener-inplace/api';
+import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker, type BlockerCode, blockerOf } from '../../objects/blocker.js';
-import { isReady, nameOf, zoneOf } from '../../objects/helpers.js';
+import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import type { RolloutNode, Selector } from '../node.js';
+import { isByPerson, type RolloutNode, type Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
-import { podsNotStarting } from '../observe/nothing-starts.js';
 import type { Observation } from '../observe/observe.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy, RolloutContext, StartContext } from '../types.js';
 import { callerBlocker, firstOf, type Gate, type GateFacts } from './gate.js';
 import { failureBudgetSpent, noFreeSlot } from './limit.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
-import { canariesUnproven, outsideWindow, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating } from './policy.js';
+import {
+  canariesUnproven,
+  illNodes,
+  outsideWindow,
+  pauseBetweenWaves,
+  podsNotReady,
+  tooManyFailures,
+  trialRunning,
+  waveUpdating,
+} from './policy.js';
 import { stagingFailure } from './staging.js';
 
 interface NodeGateFacts extends GateFacts {
@@ -58,15 +67,16 @@ const poolGates: readonly PoolGate[] = [
   unlessByPerson(({ driver }) => driver.prerequisite?.()),
   unlessByPerson((_, candidates) => (candidates.length === 0 ? reasons.nothingToSelect : undefined)),
   unlessByPerson(noFreeSlot),
-  podsNotStarting,
 ];
 
 /** 2. The rollout policy, which a person's selection skips. What needs a person comes first. */
 const policyGates: readonly ((seen: Observation) => BlockerOfPolicy | undefined)[] = [
   tooManyFailures,
   canariesUnproven,
+  trialRunning,
   waveUpdating,
   podsNotReady,
+  illNodes,
   pauseBetweenWaves,
   ({ context, progress }) => outsideWindow(context, progress),
 ];
@@ -139,5 +149,12 @@ export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker 
   const facts = { pods: podsOn(name), now, policy, selection, isTracked: selection === 'handed-over' && isTracked(rollout, each) };
   const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? callerBlocker(driver.gates, node, facts);
   const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
-  return found ?? (cause === undefined ? stagingFailure(node, facts) : blockerOf(cause));
+  return found ?? (cause === undefined ? (silenceBlocker(rollout, each) ?? stagingFailure(node, facts)) : blockerOf(cause));
+}
+
+/** An update may have stopped the kubelet. The next one can repair that, and harms no pod if the node is empty. */
+export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const found = rollout.silenceOn(each.name);
+  const isRepair = () => isByPerson(each) || isTracked(rollout, each) || own(rollout.record?.progress?.ill, each.name) !== undefined;
+  return found && isRepair() && podsToDrain(rollout.podsOn(each.name)).length === 0 ? undefined : found;
 }

@@ -1,16 +1,18 @@
 import { type IntOrString, type Node, resolveIntOrPercent } from '@gardener-inplace/api';
+import { isUnreachable } from '../../drain/force.js';
+import { isSilent } from '../../node/heartbeats.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
 import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
-import { countOf, findCondition, isReady, isTerminating, listed } from '../../objects/helpers.js';
+import { countOf, findCondition, isReady, isTerminating, lazy, listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import { hasSlot } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { BlockerOfPolicy, Budget, NodeGroup, RolloutContext } from '../types.js';
+import type { BlockerOfPolicy, Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
 
 /** The most nodes that may be away at once without Machines. The slots have to fit into an annotation. */
 export const maxSlots = 200;
@@ -114,6 +116,23 @@ export const failureBudgetSpent = ({ nodes, size, setAside, policy: { failureBud
  */
 export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Budget): boolean =>
   countOf(nodes, (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining')) > Math.max(1, maxUnavailable);
+
+/**
+ * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then stops the controllers, and every Node stays
+ * Ready. Nodes that their agent may be restarting do not count.
+ */
+export function silenceIn({ nodes, setAside, cluster: { heartbeats } }: Pool): RolloutContext['silenceOn'] {
+  const ofCluster = lazy(() => {
+    const others = new Map(Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]));
+    for (const { name, node } of others.size > 0 ? nodes : []) if (isUnreachable(node)) others.set(name, true);
+    for (const { name, phase } of nodes) if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
+    const silent = countOf([...others.values()], Boolean);
+    const cause = `${silent} of ${others.size} kubelets have not renewed their Leases`;
+    return silent > Math.max(1, others.size / 2) ? blocked('KUBELET_SILENT', cause) : undefined;
+  });
+  return (name) =>
+    ofCluster() ?? (isSilent(heartbeats, name) ? blocked('KUBELET_SILENT', 'its kubelet has not renewed its Lease') : undefined);
+}
 
 type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
 

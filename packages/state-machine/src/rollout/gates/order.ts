@@ -1,5 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf, zoneOf } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
 import { type CandidateView, settingOf } from '../../policy/policy.js';
 import { automatic, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
@@ -14,20 +15,30 @@ const age = ({ node }: CandidateView): string => node.metadata?.creationTimestam
 const isSelected = ({ node }: CandidateView): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
 const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 
+const waitingSince = ({ metadata }: Node): number | undefined => Date.parse(metadata?.annotations?.[marks.waitingSince] ?? '') || undefined;
+/** Hosts that ask within this time have asked together, and go in the policy's order. */
+const together = 2 * minute;
+
 const oldest: Comparator = (a, b) => compare(age(a), age(b));
 const fewestPods: Comparator = (a, b) => a.pods - b.pods;
 
-/** Candidates in the order in which they get slots. The name decides last, so the order is total. */
+/** Candidates in the order in which they get slots. The longest waiter goes first. The name decides last, so the order is total. */
 export function orderCandidates(candidates: readonly Node[], context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>): readonly Node[] {
   const order = settingOf(context.policy, 'order');
   const inFlight = new Map<string, number>();
   for (const { node, state } of context.nodes)
     if (state === 'updating' || state === 'failed') inFlight.set(zoneOf(node), (inFlight.get(zoneOf(node)) ?? 0) + 1);
   const comparator = order === 'fewest-pods' ? fewestPods : typeof order === 'function' ? order : oldest;
+  const earliest = candidates.reduce((least, node) => Math.min(least, waitingSince(node) ?? Infinity), Infinity);
+  const turns = new Map(candidates.map((node) => [node, Math.floor(((waitingSince(node) ?? earliest) - earliest) / together) || 0]));
+  const byWait: Comparator = (a, b) => turns.get(a.node)! - turns.get(b.node)!;
   const sorted = candidates
     .map((node) => ({ node, zone: zoneOf(node), zoneInFlight: inFlight.get(zoneOf(node)) ?? 0, pods: context.podsOn(nameOf(node)).length }))
     // Nodes that a person selected go first.
-    .sort((a, b) => Number(isSelected(b)) - Number(isSelected(a)) || comparator(a, b) || compare(nameOf(a.node), nameOf(b.node)));
+    .sort(
+      (a, b) =>
+        Number(isSelected(b)) - Number(isSelected(a)) || byWait(a, b) || comparator(a, b) || compare(nameOf(a.node), nameOf(b.node)),
+    );
   return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
 }
 
@@ -59,14 +70,18 @@ export function currentZone({ policy, nodes }: StartContext, { zone }: RolloutPr
 export function inTurn(
   { context, tracks }: Observation,
   nodes: readonly Node[],
-  { turns, first }: { readonly turns: ReadonlyMap<string, unknown>; readonly first: ReadonlySet<Node> },
+  {
+    turns,
+    first,
+    loaded,
+  }: { readonly turns: ReadonlyMap<string, unknown>; readonly first: ReadonlySet<Node>; readonly loaded?: ReadonlySet<Node> },
 ): readonly Node[] {
   const ordered = orderCandidates(nodes, context);
   const rankOf = (node: Node): number => {
     // A node that was announced or closed keeps its turn.
     if (isAnnounced(context, nameOf(node))) return 0;
     if (turns.has(nameOf(node))) return 1;
-    return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : 3) : 4;
+    return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : loaded?.has(node) ? 3 : 4) : 5;
   };
   const ranks = new Map(ordered.map((node) => [node, rankOf(node)]));
   return ordered.toSorted((a, b) => ranks.get(a)! - ranks.get(b)! || Number(first.has(b)) - Number(first.has(a)));

@@ -1,12 +1,16 @@
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
+import { illnessBlocker } from '../observe/illness.js';
 import { type Observation, rememberedNodes } from '../observe/observe.js';
-import { areMoreDue, canaryProbes, startingDaemon, unhealthyCanary } from '../observe/soak.js';
+import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../observe/soak.js';
 import { verdictBlocker } from '../observe/tracks.js';
+import { trialBlocker } from '../observe/trial.js';
+import { belongsToNode } from '../observe/witnesses.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy, StartContext } from '../types.js';
 import { checkBlocker, firstUnpassed } from './calls/checks.js';
@@ -16,7 +20,24 @@ import { failureLimit } from './limit.js';
 const unseenWait = 60 * minute;
 
 /** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
-export const proofBlocker = (seen: Observation): BlockerOfPolicy | undefined => canariesUnproven(seen) ?? podsNotReady(seen);
+export function proofBlocker(seen: Observation): BlockerOfPolicy | undefined {
+  const { context, progress, findings, verdicts } = seen;
+  const starting = context.rules.canary > 0 ? startingPods(seen, Date.parse(progress.lastEndedAt ?? '') + minute) : [];
+  const found = [...findings.filter(({ stage }) => stage === 'failed'), ...starting].find(({ node }) => !verdicts.has(node.name));
+  return canariesUnproven(seen) ?? podsNotReady(seen) ?? (found && illnessBlocker(found));
+}
+
+/** The one gate that an ill node skips, and the only one of the policy's that holds for a person's selection too. */
+export function illNodes({ findings, verdicts }: Observation): BlockerOfPolicy | undefined {
+  const found = findings.find(({ stage }) => stage !== 'starting');
+  const verdict = found && verdicts.get(found.node.name);
+  return found && (verdict === undefined || found.pod !== undefined ? illnessBlocker(found) : verdictBlocker(found.node.name, verdict));
+}
+
+export const trialRunning = (seen: Observation): BlockerOfPolicy | undefined =>
+  seen.progress.trial === undefined || seen.progress.trial.outcome !== undefined
+    ? undefined
+    : (trialBlocker(seen.progress.trial, seen) as Blocker as BlockerOfPolicy);
 
 /** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
@@ -67,17 +88,20 @@ export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined
   }
   const isOver = hasSoaked(progress, rules);
   const problem = unhealthyCanary(context, progress, seen);
-  const next = isOver ? 'the rollout goes on' : 'the soak starts again';
-  if (problem !== undefined) return blocked('CANARY_UNHEALTHY', problem, { help: `${next} once that is fixed` });
-  const starting = startingDaemon(context, progress, seen);
-  if (starting !== undefined) return blocked('CANARY_UNHEALTHY', starting, { help: 'no node starts before it is' });
+  if (problem !== undefined) return problem;
+  const end = Date.parse(soakingSince ?? '') + rules.soak;
+  const starting = startingPods(seen, end).find(
+    ({ node, pod }) => canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
+  );
+  if (starting !== undefined) return illnessBlocker(starting, true);
   if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
   if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
-  const until = timestamp(Date.parse(soakingSince) + rules.soak);
+  const until = timestamp(end);
   const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
   if (unanswered !== undefined) return checkBlocker(unanswered);
   const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
   return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
+    help: restartedBy?.includes(' pod ') ? 'if that pod says nothing about the version, name its workload under mayChange' : undefined,
     until,
   });
 }
@@ -106,9 +130,19 @@ export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEn
   return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${timeText(until, rules.policy.timeZone)}`, { until });
 }
 
+/** A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own. */
+export const lacksWorkerCanary = ({ nodes, nodeNamed }: StartContext, { canaries }: RolloutProgress): boolean =>
+  canaries.length > 0 &&
+  canaries.every((name) => isControlPlaneNode(nodeNamed(name)?.node ?? {})) &&
+  nodes.some(({ state, node }) => state === 'waiting' && !isControlPlaneNode(node));
+
 /** Undefined if the rollout is past its canaries or has none. */
-export const missingCanaries = ({ rules }: StartContext, progress: RolloutProgress): number | undefined =>
-  rules.canary === 0 || hasSoaked(progress, rules) ? undefined : rules.canary - progress.canaries.length;
+export function missingCanaries(context: StartContext, progress: RolloutProgress): number | undefined {
+  const { rules } = context;
+  if (rules.canary === 0) return undefined;
+  if (!hasSoaked(progress, rules)) return rules.canary - progress.canaries.length;
+  return lacksWorkerCanary(context, progress) ? rules.canary : undefined;
+}
 
 /** How many nodes the policy lets start at once. */
 export const roomOfPolicy = ({ context, progress }: Observation): number =>

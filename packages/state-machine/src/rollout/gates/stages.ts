@@ -2,10 +2,11 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
-import { isReady, nameOf } from '../../objects/helpers.js';
+import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
+import { dueTrial } from '../observe/trial.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy, StartContext } from '../types.js';
 import { isAnnounced } from './calls/hooks.js';
@@ -14,7 +15,7 @@ import { controlPlaneGate, goesFirst, oneControlPlaneNode } from './control-plan
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { currentZone, inTurn, isLeftBehind } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { missingCanaries, outsideWindow, roomOfPolicy, tooManyFailures } from './policy.js';
+import { illNodes, missingCanaries, outsideWindow, roomOfPolicy, tooManyFailures } from './policy.js';
 import { canaryPlaces, stageFirst } from './staging.js';
 import { missesWindow, windowTurns } from './window.js';
 
@@ -37,6 +38,8 @@ export interface Queue {
   /** The nodes that wait for a later window, and those that go first when one opens. */
   readonly late: ReadonlyMap<string, BlockerOfPolicy>;
   readonly first: ReadonlySet<Node>;
+  /** The nodes whose drain would try the canary. */
+  readonly loaded?: ReadonlySet<Node>;
   /** Lost nodes that start again. If there are some, none is picked. */
   readonly again: readonly string[];
   readonly picked: readonly Track[];
@@ -60,6 +63,7 @@ export const stages: readonly Stage[] = [
   zones,
   podMarks,
   windows,
+  trial,
   restarts,
   pick,
   staging,
@@ -68,7 +72,7 @@ export const stages: readonly Stage[] = [
 ];
 
 /** A person has chosen the node and its time. */
-export const stagesByPerson: readonly Stage[] = [requests, restarts, pick, staging, controlPlanePeers];
+export const stagesByPerson: readonly Stage[] = [requests, illnesses, restarts, pick, staging, controlPlanePeers];
 
 export const none = new Map<never, never>();
 
@@ -102,14 +106,38 @@ function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
 }
 
-/** Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. */
+/**
+ * Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. One
+ * that is ill does not wait for the ill nodes either.
+ */
 function repairs({ nodes, free, halt }: Queue, seen: Observation) {
   const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean => !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const found = nodes.filter((each) => isLeftBehind(seen, each.node) && (free > 0 || hasSlot(each)));
-  if (found.length === 0 || policyBlocker({ ...seen, recovery: undefined }) !== undefined) return { room };
+  const needsFix = illNodes(seen) === undefined ? (each: RolloutNode) => isLeftBehind(seen, each.node) : isIll(seen);
+  const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each)));
+  if (found.length === 0 || policyBlocker({ ...seen, recovery: undefined, findings: ofCanaries(seen) }) !== undefined) return { room };
   return { repairs: found, room: Math.min(free || found.length, roomOfPolicy(seen)) };
+}
+
+const isIll =
+  ({ ill }: Observation) =>
+  ({ name }: RolloutNode): boolean =>
+    own(ill, name) !== undefined;
+
+const ofCanaries = ({ findings, progress }: Observation) =>
+  findings.filter(({ node }) => node.state === 'done' && progress.canaries.includes(node.name));
+
+function illnesses(queue: Queue, seen: Observation) {
+  const blocker = illNodes(seen);
+  return blocker === undefined ? {} : sift(queue, (node) => (isIll(seen)(seen.context.nodeNamed(nameOf(node))!) ? undefined : blocker));
+}
+
+/** A node whose pods can try the canary goes first, and alone. */
+function trial(queue: Queue, seen: Observation) {
+  const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
+  const loaded = isTrial ? eligible(queue).filter(({ name }) => isTrial(name)) : [];
+  return loaded.length === 0 ? {} : { room: 1, loaded: new Set(loaded.map(({ node }) => node)) };
 }
 
 function turns({ nodes, halt }: Queue, { context, progress }: Observation) {

@@ -1,17 +1,19 @@
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { indexPods } from '../../drain/disruptions.js';
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { type Observation, observe } from '../observe/observe.js';
-import { brokenBefore, workloadsOf } from '../observe/workloads.js';
-import { hasSoaked, noProgress, packTracks, type RolloutProgress, type Track } from '../record/progress.js';
-import type { BlockerOfPolicy, StartContext, StartInput, Starts } from '../types.js';
+import { isRecent } from '../observe/illness.js';
+import { memoryOf, type Observation, observe } from '../observe/observe.js';
+import { dueTrial, movedPods } from '../observe/trial.js';
+import { workloadsOf } from '../observe/workloads.js';
+import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
+import type { BlockerOfPolicy, StartContext, StartInput, Starts, WindowWarning } from '../types.js';
 import { decideCalls } from './calls/calls.js';
 import { closingTimes } from './closing.js';
 import { policyBlocker } from './gates.js';
 import { nextNodes } from './next-nodes.js';
-import { isLeftBehind } from './order.js';
-import { firstVerdict, missingCanaries, proofBlocker } from './policy.js';
+import { firstVerdict, missingCanaries, pauseBetweenWaves, proofBlocker, trialRunning } from './policy.js';
 import { graceOn, windowWarnings } from './window.js';
 
 export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
@@ -34,10 +36,11 @@ const isDone = ({ state }: RolloutNode): boolean => state === 'done';
  */
 export function decideStarts(given: StartContext): Starts {
   const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), calls: [], soaking: [], requeueAt: undefined };
-  if (given.progress === undefined && given.nodes.every(isDone)) return { ...nothing, reliesOn: [], progress: undefined };
+  if (given.progress === undefined && given.nodes.every(isDone))
+    return { ...nothing, reliesOn: [], progress: undefined, memory: given.isStanding ? lastingMemory(observe(given)) : undefined };
   const seen = observe(given);
   const { context, progress: observed, verdicts } = seen;
-  const reliesOn = judgedNodes(given);
+  const reliesOn = judgedNodes(given, seen);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
   const free = given.freeSlots - slotsOfVerdicts(given, seen);
   const byPolicy = waiting.length > 0 ? policyBlocker(seen) : lastWaveBlocker(seen);
@@ -47,7 +50,7 @@ export function decideStarts(given: StartContext): Starts {
   const { again, picked, skipped } = next;
   const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
-    return { ...nothing, reliesOn, progress: undefined };
+    return { ...nothing, reliesOn, progress: undefined, memory: lastingMemory(seen) };
 
   const started = picked.filter(({ name }) => start.includes(name));
   const progress = recordStarts(
@@ -70,14 +73,39 @@ export function decideStarts(given: StartContext): Starts {
     reliesOn: withControlPlane(given, reliesOn, start),
     blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
     toStage: next.toStage,
-    warnings: windowWarnings(context, observed),
+    warnings: [...windowWarnings(context, observed), ...(observed.trial?.outcome === 'idle' ? [idleCanary(observed)] : [])],
+    memory: given.memory && lastingMemory(seen),
+    trial: trialRunning(seen),
+    harm: movedPods(seen).flatMap(({ node, stage, cause }) => (stage === 'failed' ? `on updated node ${node.name}, ${cause}` : []))[0],
   };
 }
 
+const idleCanary = ({ trial, canaries }: RolloutProgress) =>
+  ({
+    code: 'CANARY_IDLE',
+    detail: `the canary ran no workload: no pod that left ${trial?.node} has run on an updated node`,
+    help: 'the rollout goes on; to try a version on your applications, add a check',
+    nodes: canaries,
+  }) as unknown as WindowWarning;
+
+/** A pool without nodes may only have a mistake in its selector. */
+function lastingMemory(seen: Observation): PoolMemory | undefined {
+  const { members = [] } = seen.context;
+  const memory = memoryOf(seen.context, seen.progress);
+  const isOpen = members.length === 0 || members.some((each) => isRecent({ ...seen.context, progress: undefined }, each));
+  const isKept = isOpen || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
+  return isKept && Object.values(memory).some(Boolean) ? memory : undefined;
+}
+
 /** The updated nodes whose health is looked at. */
-function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext): readonly string[] {
-  const { tracked = [], running, canaries, lastWave, hooks = [] } = progress;
-  const names = [...[...tracked, ...running].map(({ name }) => name), ...canaries, ...(policy.waitForPods === true ? lastWave : [])];
+function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext, { updated }: Observation): readonly string[] {
+  const { tracked = [], running, canaries, lastWave, hooks = [], trial } = progress;
+  const tried = trial === undefined || trial.outcome !== undefined ? [] : updated.slice(0, 10);
+  const names = [
+    ...[...tracked, ...running, ...tried].map(({ name }) => name),
+    ...canaries,
+    ...(policy.waitForPods === true ? lastWave : []),
+  ];
   return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter((name) => nodeNamed(name)?.state === 'done');
 }
 
@@ -107,21 +135,31 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
   const begun = start.map((name) => ({ name, since: now, grace: graceOn(context, context.nodeNamed(name)!)?.time }));
   // Sorted, so that the order of a list from the server causes no write.
   const running = [...progress.running, ...begun].sort((a, b) => (a.name < b.name ? -1 : 1));
-  if (start.length === 0) return { ...progress, running };
+  const known = new Set(context.progress?.tracked?.map(({ name }) => name));
+  const adopted = [...tracks.values()].filter(({ name }) => !known.has(name) && context.nodeNamed(name)?.isUntouched);
+  const disturbed = [...picked, ...adopted].map(({ name }) => name);
+  const remembered = disturbed.length === 0 ? {} : seen.witnesses.remember(disturbed);
+  if (start.length === 0) return { ...progress, ...remembered, running };
   const ours = start.filter((name) => !isByPerson(context.nodeNamed(name)!));
-  const canaries = missingCanaries(context, progress) === undefined ? progress.canaries : [...progress.canaries, ...ours];
+  const workers = ours.filter((name) => !isControlPlaneNode(context.nodeNamed(name)!.node));
+  const [isMissing, isOver] = [missingCanaries(context, progress) !== undefined, hasSoaked(progress, rules)];
+  const isSecondSoak = isMissing && isOver && workers.length > 0;
+  const canaries = isSecondSoak ? workers : isMissing && !isOver ? [...progress.canaries, ...ours] : progress.canaries;
+  const isTrial = dueTrial(context, progress, seen);
+  const tried = isTrial && ours.find(isTrial);
   const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
   const isWaitedFor = policy.waitForPods === true;
-  const old = context.nodes.filter(({ state, node }) => state === 'waiting' && !isLeftBehind(seen, node)).map(({ node }) => nameOf(node));
   return {
     ...progress,
     running,
     canaries,
+    ...(isSecondSoak && { soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy: undefined }),
+    ...(tried !== undefined && { trial: { node: tried } }),
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
     ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),
     unseenSince: undefined,
-    broken: isWaitedFor || rules.canary > 0 ? brokenBefore(context, old, start, progress.broken) : undefined,
+    ...remembered,
     ...packTracks([...kept, ...picked]),
   };
 }

@@ -1,10 +1,13 @@
 import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
+import { hasShownLife } from '../../node/heartbeats.js';
 import { problemConditionsOf, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
-import type { Rules } from '../../policy/rules.js';
+import { readAs } from '../../objects/shape.js';
+import { factShapes } from '../../objects/shapes.js';
 import type { RolloutNode } from '../node.js';
 import type { Baseline } from '../record/progress.js';
+import type { StartContext } from '../types.js';
 import { isOfDaemonSet, lastingNameOf } from './pods.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
@@ -51,19 +54,35 @@ const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.st
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
   pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
 
-export const baselineOf = (node: Node, pods: readonly Pod[], { isCompared }: Rules): Baseline => ({
-  ...(isCompared && {
+interface Slice {
+  readonly spec?: { nodeName?: string; driver?: string; pool?: { name?: string; generation?: number }; devices?: readonly object[] };
+}
+
+/** The number of DRA devices on a node, by driver. While a driver replaces its slices, only the newest of each pool count. */
+function draDevices(slices: readonly object[] | undefined, name: string): Readonly<Record<string, number>> | undefined {
+  const here = slices?.filter((slice: Slice | null) => slice?.spec?.nodeName === name);
+  const specs = here && readAs<Slice[]>(here, factShapes.resourceSlices).value?.flatMap(({ spec }) => spec ?? []);
+  const counts = new Map<string, number>();
+  for (const { driver = '', pool: { name: pool, generation = 0 } = {}, devices = [] } of specs ?? [])
+    if (!specs?.some((each) => each.driver === driver && each.pool?.name === pool && (each.pool?.generation ?? 0) > generation))
+      counts.set(driver, (counts.get(driver) ?? 0) + devices.length);
+  return specs && Object.fromEntries(bounded([...counts].sort()));
+}
+
+export const baselineOf = ({ podsOn, rules, resourceSlices }: StartContext, { name, node }: RolloutNode): Baseline => ({
+  ...(rules.isCompared && {
     node: {
       devices: Object.fromEntries(bounded(devicesOf(node))),
       taints: bounded(hardTaints(node).map(taintName).sort()),
       conditions: Object.fromEntries(bounded(conditionsOf(node))),
+      ...(resourceSlices?.length && { drivers: draDevices(resourceSlices, name) }),
     },
   }),
-  unready: bounded([...new Set(unreadyDaemons(pods).map(lastingNameOf))].sort()),
+  unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(lastingNameOf))].sort()),
 });
 
 /** By convention a condition reports a problem when it is true. These report that something works. */
-const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$/.test(type);
+const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
 /** Monitors may add a condition only when there is trouble. A condition that is new counts if its name says so. */
 const namesProblem = (type: string): boolean =>
   /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
@@ -96,12 +115,14 @@ export const notReady = 'the node is not ready';
 /** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
 export function differences(
   { node: before, unready }: Baseline,
-  { node, settings }: RolloutNode,
+  { name: nodeName, node, settings, marks: found }: RolloutNode,
   pods: readonly Pod[],
-  { isCompared, mayChange }: Rules,
+  { rules: { isCompared, mayChange }, resourceSlices, heartbeats }: StartContext,
 ): readonly string[] {
   if (before === undefined || !isCompared) return [];
   if (!isReady(node)) return [notReady];
+  if (!hasShownLife(heartbeats, node, found)) return ['its kubelet has not renewed its Lease'];
+  const drivers = before.drivers && draDevices(resourceSlices, nodeName);
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
   const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));
   const wanted = newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
@@ -110,6 +131,9 @@ export function differences(
     ...Object.entries(before.devices)
       .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
       .map(([name, amount]) => `allocatable ${name} fell from ${amount} to ${amountOf(name)}`),
+    ...Object.entries((drivers && before.drivers) ?? {})
+      .filter(([name, count]) => (own(drivers, name) ?? 0) < count && !mayChange(name))
+      .map(([name, count]) => `the devices of DRA driver ${name} fell from ${count} to ${own(drivers, name) ?? 0}`),
     ...conditionsOf(node)
       .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
       .map(([type, isTrue]) => `condition ${type} is ${isTrue}`),

@@ -2,15 +2,18 @@ import { marks } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { nodeInState, type RolloutNode } from '../node.js';
-import { noProgress, packTracks, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
+import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
+import { type Health, observeHealth, oldNodes } from './illness.js';
 import { observeCanaries } from './soak.js';
-import { judgedPods, type Tracking, trackNodes } from './tracks.js';
+import { type Tracking, trackNodes } from './tracks.js';
+import { observeTrial } from './trial.js';
+import { witnessesOf } from './witnesses.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 
 /** What the objects prove about a rollout. */
-export interface Observation extends Tracking {
+export interface Observation extends Tracking, Health {
   /** With every node that has a verdict as `updating` or `failed`, even if it no longer exists. */
   readonly context: StartContext;
   readonly progress: RolloutProgress;
@@ -24,38 +27,50 @@ export const rememberedNodes = 100;
 
 /** Brings the stored progress up to date with what the nodes show. */
 export function observe(given: StartContext): Observation {
-  const { progress: stored = noProgress, rules, policy, now } = given;
+  const { progress: stored = { ...noProgress, ...given.memory }, rules, policy, now } = given;
   const isNew = given.isNewRollout === true || wasChangedAgain(given, stored);
   const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
   // The pods that the last version took down are still missed, and excuse nothing.
-  const { broken, workloads, workloadFacts, unseenSince: since } = stored;
+  const { workloads, workloadFacts, unseenSince: since } = stored;
   const base = {
-    ...(isNew ? { ...noProgress, broken, workloads, workloadFacts, unseenSince: since } : stored),
+    ...(isNew ? { ...noProgress, ...memoryOf(given, stored), workloads, workloadFacts, unseenSince: since } : stored),
     durations,
     netDurations,
     expected: rules.expected,
   };
-  const tracking = trackNodes(given, base, isNew ? withoutVerdicts(given, stored) : tracksOf(stored));
+  const earlier = isNew ? withoutVerdicts(given, stored) : tracksOf(stored);
+  const tracking = trackNodes(given, base, earlier, witnessesOf(given, base, oldNodes(given, base, earlier)));
   const context = withVerdicts(given, tracking, base.zone);
-  const progress = observeCanaries(context, observeNodes(context, base), tracking);
+  const health = observeHealth(given, base, tracking);
+  const observed = { ...observeNodes(context, base), ill: health.ill, trial: observeTrial(given, base, health) };
+  const progress = observeCanaries(context, observed, { ...tracking, ...health });
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];
   const isKept = ({ name, state }: Track): boolean => state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
   const tracks = new Map([...tracking.tracks].filter(([, track]) => isKept(track)));
   const isWaveOver = policy.waitForPods === true && !context.nodes.some(({ state }) => state === 'updating');
   const onWave = () =>
-    wave.filter((name) => !given.setAside?.has(name)).flatMap((name) => judgedPods(context, progress, name, tracks.get(name)));
+    wave.flatMap((name) => (given.setAside?.has(name) ? [] : tracking.witnesses.against(name, tracks.get(name)).map(({ pod }) => pod)));
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
   const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
   return {
-    verdicts: tracking.verdicts,
+    ...tracking,
+    ...health,
     tracks,
     context,
     recovery,
     progress: { ...progress, unseenSince, ...packTracks([...tracks.values()]) },
   };
 }
+
+/** What outlasts a new target, and the end of a rollout. */
+export const memoryOf = ({ isStanding }: StartContext, { wasReady, broken, ill, lastEndedAt }: RolloutProgress): PoolMemory => ({
+  wasReady,
+  broken,
+  ill,
+  lastEndedAt: isStanding === true ? lastEndedAt : undefined,
+});
 
 /** A node that had finished needs an update again, so the pool was changed once more. */
 const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, running }: RolloutProgress): boolean =>

@@ -1,10 +1,15 @@
 import type { Node, Pod } from '@gardener-inplace/api';
+import { staysBecause } from '../../drain/pods.js';
 import { controllerOf, findCondition, isReady, podName } from '../../objects/helpers.js';
 import { type ContainerStatus, hasExitedCleanly, isBackedOff, isDown, isRejected, lastCrashOf } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
 
 /** A pod that is merely starting must not restart a soak. */
-const startupAllowance = 5 * minute;
+export const startupAllowance = 5 * minute;
+/** A new pod that shows no error may be pulling a large image, or loading a model. */
+export const loadingAllowance = 30 * minute;
+/** The kubelet takes a container for recovered after this long without a crash. */
+export const longestBackoff = 10 * minute;
 /** One rejection may be a race between the scheduler and the kubelet. This many in a row are not. */
 const lastingRejections = 3;
 
@@ -21,6 +26,8 @@ export function lastingNameOf(pod: Pod): string {
 
 export const isActive = ({ metadata, status }: Pod): boolean =>
   metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+
+export const isServing = (pod: Pod): boolean => isActive(pod) && isReady(pod);
 
 const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.initContainerStatuses ?? []),
@@ -40,45 +47,79 @@ export function isUnready(pod: Pod): boolean {
 export const isCrashLooping = (pod: Pod): boolean =>
   isActive(pod) && containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
 
-/** Crash-looping, or unready for longer than a start takes. */
-export function isBroken(pod: Pod, time: number): boolean {
-  const since = Date.parse(findCondition(pod, 'Ready')?.lastTransitionTime ?? pod.metadata?.creationTimestamp ?? '');
-  return isCrashLooping(pod) || (shouldBeReady(pod) && isUnready(pod) && time - since > startupAllowance);
+/** A container that a reboot has ended gets the exit code 255. */
+export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boolean =>
+  containersOf(pod).some(
+    (status) => status.lastState?.terminated?.exitCode !== 255 && Math.abs(time - Date.parse(lastCrashOf(status) ?? '')) < milliseconds,
+  );
+
+/** What is wrong with a pod. */
+export interface Symptom {
+  /** `fails`: it crashes or does not start. `unready`: it runs. */
+  readonly kind: 'fails' | 'unready';
+  readonly stage: 'starting' | 'slow' | 'failed';
+  readonly hasError: boolean;
+  /** A phrase that follows the pod's name. */
+  readonly text: string;
+  /** When it counts as failed, in milliseconds. */
+  readonly until?: number;
+}
+
+const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
+
+export function symptomOf(pod: Pod, time: number, node: Node | undefined): Symptom | undefined {
+  if (isReady(pod) || !isActive(pod)) return undefined;
+  if (isCrashLooping(pod)) return { kind: 'fails', stage: 'failed', hasError: true, text: 'is crash-looping' };
+  const [ready, isPending] = [findCondition(pod, 'Ready'), pod.status?.phase === 'Pending'];
+  if (!isPending && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) return undefined;
+  const [error] = containersOf(pod).flatMap(({ state }) => {
+    const { waiting: { reason = 'ContainerCreating' } = {}, terminated: { exitCode = 0 } = {} } = state ?? {};
+    return usualWaits.includes(reason) ? (exitCode === 0 || exitCode === 255 ? [] : `exit code ${exitCode}`) : reason.slice(0, 60);
+  });
+  // The API server dates the creation. The other times are the host's, whose clock may be ahead.
+  const created = Date.parse(pod.metadata?.creationTimestamp ?? '');
+  const isNew = time - created < loadingAllowance && staysBecause(pod) === undefined;
+  const changes = [ready, findCondition(node, 'Ready')].map((each) => Date.parse(each?.lastTransitionTime ?? '') || 0);
+  const latest = Math.max(created || 0, ...changes.filter((each) => each < time + startupAllowance));
+  const since = isNew ? created : latest || (changes[0] ? 0 : time);
+  const until = since + (isNew && error === undefined ? loadingAllowance : startupAllowance);
+  const stage = time >= until ? 'failed' : error !== undefined || time - since > startupAllowance ? 'slow' : 'starting';
+  const text = error === undefined ? (isPending ? 'has not started' : 'is not ready') : `does not start (${error})`;
+  return { kind: isPending || error !== undefined ? 'fails' : 'unready', stage, hasError: error !== undefined, text, until };
+}
+
+/** The same for all ReplicaSets of a Deployment and all Jobs of a CronJob, whose names differ only in their last part. */
+function familyOf(pod: Pod): string {
+  const { kind = '', name = podName(pod) } = controllerOf(pod) ?? {};
+  return `${pod.metadata?.namespace}/${['ReplicaSet', 'Job'].includes(kind) ? name.replace(/-[^-]*$/, '') : name}`;
+}
+
+/** Whether at least so many workloads have landed on a node with these pods, and none has become ready. A Job that crashes does not count. */
+export function nothingStarts(pods: readonly Pod[], workloads: number): boolean {
+  const landed = pods.filter((pod) => staysBecause(pod) === undefined && isActive(pod));
+  const isDown = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined;
+  const telling = landed.filter((pod) => shouldBeReady(pod) || pod.status?.phase === 'Pending');
+  return landed.every(isDown) && new Set(telling.map(familyOf)).size >= workloads;
 }
 
 export const problemOf = (pod: Pod): string => `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
 
-/** An updated canary. Times are milliseconds. */
-export interface Canary {
-  readonly node: Node;
-  /** Without those that were broken before the update. */
-  readonly pods: readonly Pod[];
-  readonly startedAt: number;
-}
-
-/** Why a canary is unhealthy, apart from a cordon. */
-export function canaryProblem(canary: Canary, time: number): string | undefined {
-  if (!isReady(canary.node)) return 'the node is not ready';
-  const broken = canary.pods.find(isCrashLooping) ?? canary.pods.find((pod) => isBroken(pod, time));
-  return broken === undefined ? rejectionProblem(canary, time) : problemOf(broken);
-}
-
 const arrivalOf = ({ metadata, status }: Pod): number =>
   Math.max(Date.parse(metadata?.creationTimestamp ?? '') || 0, Date.parse(status?.startTime ?? '') || 0);
 
-const rejectedPods = ({ pods, startedAt }: Canary): readonly Pod[] =>
+const rejectedPods = (pods: readonly Pod[], startedAt: number): readonly Pod[] =>
   pods.filter((pod) => isRejected(pod) && arrivalOf(pod) >= startedAt).sort((a, b) => arrivalOf(a) - arrivalOf(b));
 
 const rejectionOf = (pod: Pod): string => `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
 
 /** Rejected pods stay for ever. They count while they are fresh, or while several are the last thing that the kubelet was given. */
-function rejectionProblem(canary: Canary, time: number): string | undefined {
-  const rejected = rejectedPods(canary);
+export function rejectionProblem(pods: readonly Pod[], startedAt: number, time: number): string | undefined {
+  const rejected = rejectedPods(pods, startedAt);
   const last = rejected.at(-1);
   if (last === undefined) return undefined;
   const isAdmittedSince = (pod: Pod): boolean =>
     isActive(pod) && isReady(pod) && Date.parse(pod.metadata?.creationTimestamp ?? '') > arrivalOf(last);
-  if (rejected.length >= lastingRejections && !canary.pods.some(isAdmittedSince))
+  if (rejected.length >= lastingRejections && !pods.some(isAdmittedSince))
     return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
 }
@@ -89,17 +130,20 @@ export interface Trouble {
   readonly cause: string;
 }
 
-/** When a canary last became ready, and what else went wrong on it. The objects keep these traces even while no controller is running. */
-export function troublesOf(canary: Canary): { readonly outage: Trouble; readonly others: readonly Trouble[] } {
-  const crashes = canary.pods
-    .filter(isActive)
-    .flatMap((pod) =>
-      containersOf(pod).map((status) => ({ time: Date.parse(lastCrashOf(status) ?? '') || 0, cause: `pod ${podName(pod)} crashed` })),
-    );
-  return {
-    outage: { time: Date.parse(findCondition(canary.node, 'Ready')?.lastTransitionTime ?? '') || 0, cause: 'the node was not ready' },
-    others: [...crashes, ...rejectedPods(canary).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) }))].filter(
-      ({ time }) => time > 0,
-    ),
+/**
+ * When a canary last became ready, and what else went wrong on it. The objects keep these traces even while no controller is running.
+ *
+ * @param counts whether a crash of the pod is the version's fault
+ */
+export function troublesOf(node: Node, pods: readonly Pod[], startedAt: number, counts: (pod: Pod) => boolean) {
+  const crashes = pods.filter(isActive).flatMap((pod) => {
+    const time = Math.max(0, ...containersOf(pod).map((status) => Date.parse(lastCrashOf(status) ?? '') || 0));
+    return time > 0 && counts(pod) ? { time, cause: `pod ${podName(pod)} crashed` } : [];
+  });
+  const rejections = rejectedPods(pods, startedAt).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) }));
+  const outage: Trouble = {
+    time: Date.parse(findCondition(node, 'Ready')?.lastTransitionTime ?? '') || 0,
+    cause: 'the node was not ready',
   };
+  return { outage, others: [...crashes, ...rejections].filter(({ time }) => time > 0) };
 }

@@ -1,19 +1,23 @@
+import type { Pod } from '@gardener-inplace/api';
+import { blocked } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
 import { automatic } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
-import type { StartContext } from '../types.js';
-import { canaryProblem, isActive, isOfDaemonSet, isUnready, problemOf, type Trouble, troublesOf } from './pods.js';
-import { canaryOf, judgedPods, type Tracking } from './tracks.js';
+import type { BlockerOfPolicy, StartContext } from '../types.js';
+import { type Finding, type Health, illnessBlocker } from './illness.js';
+import { type Trouble, troublesOf } from './pods.js';
+import { judgedPods, type Tracking } from './tracks.js';
 import { probesAfter } from './verdicts.js';
+import { belongsToNode } from './witnesses.js';
 
 const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
 const longestGap = 5 * minute;
 
 /** Brings the canaries and their soak up to date. */
-export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking): RolloutProgress {
+export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking & Health): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
   // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
   const serves = (name: string): boolean =>
@@ -25,7 +29,7 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
   const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
-  const problem = canaries.length === 0 ? undefined : unhealthyCanary(context, { ...progress, canaries }, tracking);
+  const problem = canaries.length === 0 ? undefined : unhealthyCanary(context, { ...progress, canaries }, tracking)?.cause;
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
     const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
@@ -36,7 +40,8 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
   const followed = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
   const probes = canaryProbes(context, followed, tracking);
   const soaking = { ...followed, ...followChecks(context, followed, probes) };
-  const isOver = time >= Date.parse(soaking.soakingSince) + rules.soak && startingDaemon(context, soaking, tracking) === undefined;
+  const end = Date.parse(soaking.soakingSince) + rules.soak;
+  const isOver = time >= end && !startingPods(tracking, end).some(({ node }) => canaries.includes(node.name));
   return isOver && firstUnpassed(probes) === undefined ? { ...soaking, soakedAt: now } : soaking;
 }
 
@@ -62,25 +67,23 @@ function followChecks(
 export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: readonly string[]): boolean =>
   canaries.length < rules.canary && automatic(nodes).some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
 
-/** Names a DaemonSet pod that is starting on a canary. That does not restart the soak, but its outcome is waited for. */
-export function startingDaemon(context: StartContext, progress: RolloutProgress, { tracks }: Tracking): string | undefined {
-  const compared = progress.canaries.filter((name) => tracks.get(name)?.baseline?.node !== undefined && context.rules.isCompared);
-  const pod = compared
-    .filter((name) => context.nodeNamed(name)?.state === 'done')
-    .flatMap((name) => judgedPods(context, progress, name, tracks.get(name)))
-    .find((each) => isOfDaemonSet(each) && isActive(each) && isUnready(each));
-  return pod && `on canary ${pod.spec?.nodeName}, ${problemOf(pod)}`;
-}
+/** Pods whose outcome a verdict at this time waits for. Later ones are left out, or it would never come on a busy node. */
+export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>
+  findings.filter(({ pod }) => pod !== undefined && (belongsToNode(pod) || !(Date.parse(pod.metadata?.creationTimestamp ?? '') > time)));
 
 /**
  * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
  * outside the soak counts from now.
  */
-function followTroubles(context: StartContext, progress: RolloutProgress, { tracks }: Tracking) {
-  const { time, now } = context;
+function followTroubles(context: StartContext, progress: RolloutProgress, { tracks, witnesses }: Tracking) {
+  const { time, now, nodeNamed } = context;
   const { canaries, soakingSince = now, traces: before } = progress;
   const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
-  const found = canaries.map((name) => ({ name, ...troublesOf(canaryOf(context, progress, tracks.get(name)!)) }));
+  const found = canaries.map((name) => {
+    const track = tracks.get(name)!;
+    const counts = (pod: Pod): boolean => !witnesses.isExcused(pod, 'fails') && witnesses.comparison(pod, 'restarts', track) !== undefined;
+    return { name, ...troublesOf(nodeNamed(name)!.node, judgedPods(context, progress, name, track), Date.parse(track.startedAt), counts) };
+  });
   const [missed] = found
     .flatMap(({ name, outage, others }, index) => {
       const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
@@ -101,16 +104,21 @@ function followTroubles(context: StartContext, progress: RolloutProgress, { trac
 }
 
 /** Names the first updated canary that is not healthy, and why. */
-export function unhealthyCanary(context: StartContext, progress: RolloutProgress, { tracks, verdicts }: Tracking): string | undefined {
+export function unhealthyCanary(
+  context: StartContext,
+  progress: RolloutProgress,
+  { tracks, verdicts, findings }: Tracking & Health,
+): BlockerOfPolicy | undefined {
+  const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
     const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
-    if (verdict !== undefined) return `canary ${name} ${verdict.cause}`;
+    if (verdict !== undefined) return blocked('CANARY_UNHEALTHY', `canary ${name} ${verdict.cause}`, { help });
     if (found?.state !== 'done' || track === undefined) continue;
-    const cordon = found.node.spec?.unschedulable === true ? 'the node is cordoned' : undefined;
+    const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
+    if (illness !== undefined) return illnessBlocker(illness, true);
     const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
-    const problem =
-      canaryProblem(canaryOf(context, progress, track), context.time) ?? cordon ?? (failed && `it fails ${failureText(failed)}`);
-    if (problem !== undefined) return `canary ${name} is unhealthy: ${problem}`;
+    const problem = found.node.spec?.unschedulable === true ? 'the node is cordoned' : failed && `it fails ${failureText(failed)}`;
+    if (problem !== undefined) return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
   }
   return undefined;
 }

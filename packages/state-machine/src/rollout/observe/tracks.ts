@@ -7,8 +7,9 @@ import type { RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../record/progress.js';
 import type { StartContext, Verdict } from '../types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
-import { type Canary, canaryProblem, isActive, isBroken, lastingNameOf } from './pods.js';
+import { isActive, lastingNameOf, rejectionProblem, symptomOf } from './pods.js';
 import { checkedBack, heldBack, type Outcome, probesAfter, verdictAt } from './verdicts.js';
+import type { Witnesses } from './witnesses.js';
 
 /** What the tracks may take of the 256 KiB that an object's annotations have. That is about 400 nodes. */
 const maximumCharacters = 60_000;
@@ -18,28 +19,28 @@ const maximumDown = 100;
 export interface Tracking {
   readonly tracks: ReadonlyMap<string, Track>;
   readonly verdicts: ReadonlyMap<string, Verdict>;
+  readonly witnesses: Witnesses;
 }
 
 const uidOf = ({ node }: RolloutNode): string => node.metadata?.uid ?? '';
 const roleOf = ({ node }: RolloutNode) => ({ isControlPlane: isControlPlaneNode(node) });
 
 /** Follows each node from its slot until it is back and no worse than before. */
-export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[]): Tracking {
+export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[], witnesses: Witnesses): Tracking {
   const tracks = new Map<string, Track>();
   const verdicts = new Map<string, Verdict>();
   for (const before of [...stored, ...adopt(context, progress, stored)]) {
-    const [track, verdict] = follow(context, progress, before);
+    const [track, verdict] = follow(context, progress, before, witnesses);
     if (track !== undefined) tracks.set(track.name, track);
     if (verdict !== undefined) verdicts.set(before.name, verdict);
   }
-  return { tracks, verdicts };
+  return { tracks, verdicts, witnesses };
 }
 
 /** The track of a node that gets its slot. One that is still worse from an earlier update keeps the baseline from before that. */
-export function newTrack({ podsOn, rules, now }: StartContext, found: RolloutNode, earlier?: Track): Track {
-  const name = nameOf(found.node);
-  const baseline = earlier?.baseline ?? baselineOf(found.node, podsOn(name), rules);
-  return { name, uid: uidOf(found), startedAt: now, state: 'updating', baseline, ...roleOf(found) };
+export function newTrack(context: StartContext, found: RolloutNode, earlier?: Track): Track {
+  const baseline = earlier?.baseline ?? baselineOf(context, found);
+  return { name: found.name, uid: uidOf(found), startedAt: context.now, state: 'updating', baseline, ...roleOf(found) };
 }
 
 /** Returns a function that says whether one more track fits into the record, and counts it. */
@@ -81,7 +82,7 @@ function adopt(context: StartContext, { canaries }: RolloutProgress, stored: rea
   return adopted.length === 0 ? [] : adopted.filter(createRoomCheck(stored));
 }
 
-function follow(context: StartContext, progress: RolloutProgress, track: Track): Outcome {
+function follow(context: StartContext, progress: RolloutProgress, track: Track, witnesses: Witnesses): Outcome {
   const { name, state, hasFailed } = track;
   const removal = context.removalOf?.(name, track.uid);
   const isWell = state === 'back' || state === 'waiting' || (state === 'updating' && hasFailed !== true);
@@ -101,7 +102,7 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
     hasFailed: found.state === 'failed',
     hasFailedCheck: false,
   };
-  const worse = worseIn(context, track, found);
+  const worse = worseIn(context, witnesses, track, found);
 
   if (found.state === 'waiting') {
     if (found.isPending === true) return [{ ...present, state: 'updating' }];
@@ -115,19 +116,23 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track):
   if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
   const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
   if (unchecked !== undefined) return unchecked;
-  const isCanary = progress.canaries.includes(name);
-  const isUnhealthy = isCanary
-    ? canaryProblem(canaryOf(context, progress, track), context.time) !== undefined ||
-      probesAfter(context, track).some((probe) => probe.state === 'failed')
-    : !isReady(found.node);
-  return [{ ...present, state: isUnhealthy ? 'unhealthy' : 'back' }];
+  const isIll = (): boolean =>
+    witnesses.against(name, track)[0]?.stage === 'failed' ||
+    rejectionProblem(judgedPods(context, progress, name, track), Date.parse(track.startedAt), context.time) !== undefined ||
+    probesAfter(context, track).some((probe) => probe.state === 'failed');
+  return [{ ...present, state: !isReady(found.node) || (progress.canaries.includes(name) && isIll()) ? 'unhealthy' : 'back' }];
 }
 
 /** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
-function worseIn({ podsOn, rules, nodes, time }: StartContext, { name, state, baseline }: Track, found: RolloutNode): readonly string[] {
-  // Once the node has been well, a pod may be starting because its DaemonSet was changed.
-  const counts = (pod: Pod): boolean => (state !== 'back' && state !== 'unhealthy') || !isActive(pod) || isBroken(pod, time);
-  if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), rules);
+export function worseIn(context: StartContext, witnesses: Witnesses, track: Track, found: RolloutNode): readonly string[] {
+  const [{ podsOn, rules, nodes, time }, { name, state, baseline }] = [context, track];
+  const counts = (pod: Pod): boolean => {
+    const { kind = 'fails', stage } = symptomOf(pod, time, found.node) ?? {};
+    // Once the node has been well, a pod may be starting because its DaemonSet was changed.
+    const isDue = (state !== 'back' && state !== 'unhealthy') || !isActive(pod) || stage === 'failed';
+    return isDue && !isReady(pod) && !witnesses.isExcused(pod, kind, track);
+  };
+  if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), context);
   const isDown = rules.isCompared && found.state === 'done' && !isReady(found.node);
   return isDown && nodes.every(({ state }) => state !== 'waiting') ? [notReady] : [];
 }
@@ -165,12 +170,6 @@ export function judgedPods({ podsOn, rules }: StartContext, { broken = [] }: Rol
   const excused = new Set([...broken, ...(track?.baseline?.unready ?? [])]);
   return podsOn(name).filter((pod) => !excused.has(lastingNameOf(pod)) && !rules.mayChange(lastingNameOf(pod)));
 }
-
-export const canaryOf = (context: StartContext, progress: RolloutProgress, track: Track): Canary => ({
-  node: context.nodeNamed(track.name)!.node,
-  pods: judgedPods(context, progress, track.name, track),
-  startedAt: Date.parse(track.startedAt),
-});
 
 export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck }: Verdict): Blocker<Verdict['code']> {
   if (until !== undefined)

@@ -5,17 +5,7 @@ import { inOrder } from '../../objects/read.js';
 import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { bounded } from './baseline.js';
-import {
-  isActive,
-  isBroken,
-  isCrashLooping,
-  isOfDaemonSet,
-  isUnready,
-  lastingNameOf,
-  problemOf,
-  shouldBeReady,
-  workloadOf,
-} from './pods.js';
+import { isActive, isCrashLooping, isServing, isUnready, problemOf, shouldBeReady, workloadOf } from './pods.js';
 
 /** These keep the stored progress well below the 256 KiB that annotations may take. */
 const maximumWorkloads = 2000;
@@ -29,7 +19,6 @@ const workloadResources: readonly ResourceType[] = [
   resources.deployments,
   { ...resources.deployments, plural: 'statefulsets', kind: 'StatefulSet' },
 ];
-const isServing = (pod: Pod): boolean => isActive(pod) && isReady(pod);
 
 export function ownerOf(pod: Pod): string {
   const { apiVersion = '', kind = '', name = '' } = controllerOf(pod) ?? {};
@@ -63,25 +52,6 @@ export function workloadsOf(onNodes: readonly Pod[], all: readonly Pod[], earlie
     maximumFactCharacters,
   );
   return { workloads: found.map(({ counted }) => counted), workloadFacts: facts.length > 0 ? facts : undefined };
-}
-
-/**
- * What is broken on the old version proves nothing about the new one, wherever it lands. On nodes that do not start, only workloads
- * without a ready pod count: one broken replica must not excuse the others.
- *
- * @param waiting the nodes that have the old version
- */
-export function brokenBefore(
-  { podsOn, pods = [], time }: StartContext,
-  waiting: readonly string[],
-  start: readonly string[],
-  known: readonly string[] = [],
-) {
-  const broken = waiting.flatMap(podsOn).filter((pod) => !isOfDaemonSet(pod) && isBroken(pod, time));
-  const serving = new Set(broken.length === 0 ? [] : pods.filter(isServing).map(lastingNameOf));
-  const added = broken.filter((pod) => start.includes(pod.spec?.nodeName ?? '') || !serving.has(lastingNameOf(pod))).map(lastingNameOf);
-  const all = bounded([...new Set([...known, ...added.sort()])], maximumFactCharacters / 2);
-  return all.length > 0 ? all : undefined;
 }
 
 function evictedWorkloads({ workloads, workloadFacts = [] }: RolloutProgress, all: readonly Pod[]) {

@@ -13,6 +13,8 @@ export interface Baseline {
     readonly taints: readonly string[];
     /** Whether each condition was true. */
     readonly conditions: Readonly<Record<string, boolean>>;
+    /** The number of DRA devices, by driver. */
+    readonly drivers?: Readonly<Record<string, number>> | undefined;
   };
   /** Static pods that were not ready, and DaemonSets whose pod was not, as `namespace/name`. */
   readonly unready: readonly string[];
@@ -60,6 +62,18 @@ export interface ClosedNode {
   readonly stuckSince?: string | undefined;
 }
 
+/** The drain that tries the canary under load. */
+export interface Trial {
+  readonly node: string;
+  readonly drainedAt?: string | undefined;
+  /** Since when no pod has been starting on an updated node. */
+  readonly calmSince?: string | undefined;
+  /** `idle`: no evicted pod has run on an updated node. */
+  readonly outcome?: 'ran' | 'idle' | undefined;
+}
+
+export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'lastEndedAt'>;
+
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
   /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
@@ -101,8 +115,13 @@ export interface RolloutProgress {
   readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
   /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
   readonly unseenSince?: string | undefined;
-  /** Workloads and pods that were broken on nodes of the old version, as `namespace/name`. */
+  /** Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps followed by a node or a kind of trouble. */
   readonly broken?: readonly string[] | undefined;
+  /** How many ready pods each workload had in the pool when an update disturbed it, by a hash of its name. */
+  readonly wasReady?: Readonly<Record<string, number>> | undefined;
+  /** The nodes that have been seen ill, each with the time since when it seems well again, or an empty string. */
+  readonly ill?: Readonly<Record<string, string>> | undefined;
+  readonly trial?: Trial | undefined;
   readonly tracked?: readonly TrackedNode[] | undefined;
   /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
   readonly baselines?: readonly Baseline[] | undefined;
@@ -173,7 +192,11 @@ const trackedNode = object(
 
 const baselineShape = object(
   {
-    node: object({ devices: map(text), taints: list(text), conditions: map(flag) }, ['devices', 'taints', 'conditions']),
+    node: object({ devices: map(text), taints: list(text), conditions: map(flag), drivers: map(amount) }, [
+      'devices',
+      'taints',
+      'conditions',
+    ]),
     unready: list(text),
   },
   ['unready'],
@@ -206,6 +229,9 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   workloadFacts: list(object({ owner: text, crashing: amount, isFinite: flag })),
   unseenSince: recent,
   broken: list(text),
+  wasReady: map(amount),
+  ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
+  trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle') }, ['node']),
   tracked: list(trackedNode),
   baselines: list(baselineShape),
   targets: map(text),

@@ -2,6 +2,7 @@ import { notesOf, risksOf } from '../../drain/check.js';
 import { longestGrace } from '../../drain/force.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain, staysBecause } from '../../drain/pods.js';
+import { hasShownLife } from '../../node/heartbeats.js';
 import { isUpdatedByGardenlet } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { taintWaitEnd } from '../../node/taints.js';
@@ -32,6 +33,8 @@ export function selectionStop(rollout: RolloutContext): { readonly code: Blocker
   const { blocker, start, skipped } = rollout.starts();
   // A node that is still coming up counts as away anyway.
   if (stop?.code === 'NO_FREE_SLOT' && blocker?.code === 'NODE_WORSE' && blocker.until !== undefined) return found;
+  if (stop === undefined && (blocker as Blocker | undefined)?.code === 'PODS_NOT_STARTING')
+    return { code: blocker!.code, blocker: blocker! };
   if (blocker !== undefined && (stop?.code !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker))) return { code: 'POLICY', blocker };
   return found ?? (start.length === 0 && skipped.size > 0 ? { code: 'NOTHING_TO_SELECT', blocker: reasons.nothingToSelect } : undefined);
 }
@@ -46,7 +49,8 @@ export function recordedReason(rollout: RolloutContext, starts: Starts | undefin
   const refused = each?.phase === 'Failed' || verdict !== undefined ? undefined : refusedWrites(unwritableNodes(rollout), name);
   if (verdict !== undefined && (verdict.isFailed || !holdsSlot(each?.phase ?? 'Idle')) && !starts?.start.includes(name))
     return verdictBlocker(name, verdict);
-  const isJudged = each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
+  const isJudged =
+    each?.phase === 'Idle' && each.isUpdated && (starts?.reliesOn.includes(name) === true || starts?.blocker?.action?.node === name);
   // While nodes wait, their lines give the reason.
   const isLast = isJudged && starts.verdicts.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
   return setAsideBlocker(rollout.setAside, name) ?? refused ?? (isLast && isAboutHealth(starts.blocker) ? starts.blocker : undefined);
@@ -107,6 +111,8 @@ function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | und
 function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
   if (rollout.driver.judgeSuccess(each).is !== 'confirmed') return rollout.driver.whyUnconfirmed(each);
   if (!each.isReady) return reasons.notReady;
+  if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks))
+    return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since');
   if (!isFitForRelease(rollout, each))
     return blocked(
       'NODE_NOT_READY',

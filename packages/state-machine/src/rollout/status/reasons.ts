@@ -1,4 +1,5 @@
 import { causeOf } from '../../drain/budgets.js';
+import { isUnreachable } from '../../drain/force.js';
 import { lastingBlocker } from '../../drain/override.js';
 import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
 import { readyMarkSince } from '../../node/decode.js';
@@ -7,8 +8,9 @@ import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '.
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
-import { quorumBlocker } from '../gates/control-plane.js';
+import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
+import { awaitedTrial } from '../observe/trial.js';
 import { isDenial } from '../steps/drain-progress.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
@@ -37,8 +39,9 @@ export function updateReason(
 }
 
 /** The same where the driver knows the node's own timeout. */
-export const updateReasonIn = ({ policy, now }: RolloutContext, each: RolloutNode): Blocker =>
-  updateReason(each, timeoutOf(each.settings.updateTimeout, policy.updateTimeoutMilliseconds), now);
+export const updateReasonIn = (rollout: RolloutContext, each: RolloutNode): Blocker =>
+  (each.phase === 'Updating' && rebootRequest(each) !== undefined ? rebootBlocker(rollout, each) : undefined) ??
+  updateReason(each, timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds), rollout.now);
 
 /** A wait for a machine controller's drain, with the drain's deadline unless it has an end of its own. */
 export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
@@ -59,6 +62,7 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
   const drain = drainOf(rollout, each);
   if (drain === undefined) return blocked('SLOT', 'its slot is recorded next');
   const { plan, deadline } = drain;
+  if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
   if (plan.isUnreachable)
     return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
       help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
@@ -66,7 +70,7 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
   if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
     return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new template next');
-  if (plan.isDrained) return quorumBlocker(rollout, each) ?? reasons.drained;
+  if (plan.isDrained) return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
 }

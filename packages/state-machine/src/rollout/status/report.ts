@@ -1,7 +1,8 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { isMoving } from '../../drain/pods.js';
 import { type AgentProblem, agentProblemsOf } from '../../node/agent-problems.js';
 import { closedBy } from '../../node/closed.js';
+import { successTime } from '../../node/history.js';
 import { type Finding, lint } from '../../node/lint.js';
 import { holdsSlot, type Phase } from '../../node/phase.js';
 import { taintedBy } from '../../node/soft-taint.js';
@@ -10,7 +11,8 @@ import { type Blocker, sentenceOf } from '../../objects/blocker.js';
 import { countOf, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
 import type { Leader } from '../../objects/leader.js';
 import type { Evidence, Subject } from './evidence.js';
-import { nodesWithoutRunningPods, nothingRuns, type SilentNode } from '../observe/nothing-starts.js';
+import type { RolloutNode } from '../node.js';
+import { isServing, nothingStarts, symptomOf } from '../observe/pods.js';
 import { type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Starts } from '../types.js';
 import type { Budget, RolloutContext } from '../types.js';
@@ -86,6 +88,7 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 export interface PoolWarning {
   readonly code:
     | 'BUDGET_RAISED'
+    | 'CANARY_IDLE'
     | 'FITS_NO_WINDOW'
     | 'KEY_IGNORED'
     | 'LIMIT_UNREADABLE'
@@ -101,11 +104,17 @@ export interface PoolWarning {
   readonly nodes?: readonly string[];
 }
 
-export const nothingStarts = (found: Pick<SilentNode, 'node' | 'pods'>): PoolWarning => ({
-  code: 'NOTHING_STARTS',
-  detail: nothingRuns(found),
-  help: 'check their events, and stop the rollout if the update is the cause',
-});
+/** For an updated node. It also shows outside a rollout, and where no program of ours is running. */
+export function startWarnings(
+  { name, node }: Pick<RolloutNode, 'name' | 'node'>,
+  pods: readonly Pod[],
+  now: string,
+): readonly PoolWarning[] {
+  const isLasting = (pod: Pod): boolean => (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
+  const detail = `none of the pods that have landed on node ${name} has started since its update`;
+  const help = 'check their events, and stop the rollout if the update is the cause';
+  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting) ? [{ code: 'NOTHING_STARTS', detail, help }] : [];
+}
 
 /** Nodes that are set aside and no longer exist have no line of their own in a report. */
 export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
@@ -122,10 +131,10 @@ export const closedWarnings = (nodes: readonly { readonly node: Node }[]): reado
     help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
   }));
 
-export const lastingSilence = (rollout: RolloutContext): readonly PoolWarning[] =>
-  nodesWithoutRunningPods(rollout)
-    .filter(({ isLasting }) => isLasting)
-    .map(nothingStarts);
+export const lastingSilence = ({ nodes, podsOn, now }: RolloutContext): readonly PoolWarning[] =>
+  nodes.flatMap((each) =>
+    each.isUpdated && each.phase === 'Idle' && successTime(each.marks) ? startWarnings(each, podsOn(each.name), now) : [],
+  );
 
 /** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
 export function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {

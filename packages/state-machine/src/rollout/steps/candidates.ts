@@ -29,5 +29,6 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
 
 function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
-  return decide('candidate', `Node/${each.name}`, why, markNode(rollout, each, [...then, ...taintOfCandidate(rollout, each)]));
+  const queue = rollout.driver.isStanding === true ? (['join queue'] as const) : [];
+  return decide('candidate', `Node/${each.name}`, why, markNode(rollout, each, [...then, ...queue, ...taintOfCandidate(rollout, each)]));
 }

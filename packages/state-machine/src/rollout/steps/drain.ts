@@ -104,7 +104,7 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   };
 
   // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
-  if (isUnreachable(node) && !(plan.isDrained && wasLostDuring(node, each.marks.attempt)))
+  if (isUnreachable(node) ? !(plan.isDrained && wasLostDuring(node, each.marks.attempt)) : !plan.isDrained && rollout.silenceOn(name))
     return {
       ...drain,
       plan: { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true },

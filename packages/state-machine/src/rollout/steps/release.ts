@@ -1,4 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
+import { hasShownLife } from '../../node/heartbeats.js';
 import { readMarks } from '../../node/marks.js';
 import { taintOfUpdate } from '../../node/taints.js';
 import { type Effect, transitionFor } from '../../node/transitions.js';
@@ -29,9 +30,11 @@ export function reachedTarget(rollout: UpdateContext, each: RolloutNode): string
   return success.is === 'confirmed' ? success.target : undefined;
 }
 
-/** Whether a node is healthy and free of the taints that its update caused. */
+/** Whether a node is healthy, alive, and free of the taints that its update caused. */
 export const isSettled = (rollout: UpdateContext, each: RolloutNode): boolean =>
-  isFitForRelease(rollout, each) && awaitedTaint(rollout, each) === undefined;
+  isFitForRelease(rollout, each) &&
+  hasShownLife(rollout.cluster.heartbeats, each.node, each.marks) &&
+  awaitedTaint(rollout, each) === undefined;
 
 /** A taint that keeps a node cordoned after its update. A node with a baseline is compared after the uncordon instead. */
 export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string | undefined =>

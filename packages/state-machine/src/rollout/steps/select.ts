@@ -14,7 +14,7 @@ import { answerLifetime } from '../gates/calls/checks.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
 import { winsTie } from '../gates/control-plane.js';
 import { callerBlocker } from '../gates/gate.js';
-import { requestGate } from '../gates/gates.js';
+import { requestGate, silenceBlocker } from '../gates/gates.js';
 import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
@@ -117,13 +117,15 @@ const isUnused = ({ driver }: UpdateContext, each: RolloutNode, { target }: Slot
  * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale, or a
  * marked job may have landed on it.
  */
-function isTooLate({ driver, cluster, policy, rules, setAside, podsOn, starts, now }: UpdateContext, { node: each, slot }: Grant): boolean {
+function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean {
+  const { driver, cluster, policy, rules, setAside, podsOn, starts, now } = rollout;
   const { name, node, phase } = each;
   if (holdsSlot(phase)) return false;
   if (own(cluster.unwritable, name) !== undefined) return true;
   if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
-  if (stagingFailure(node, { policy, now }) !== undefined) return true;
+  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined) return true;
   const { progress, blocker } = starts();
+  if (progress?.ill !== undefined && own(progress.ill, name) === undefined) return true;
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (isByPerson(each)) return false;
   const context = { rules: rules(), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
@@ -145,8 +147,10 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
   for (const [name, slot] of rollout.slots) {
     const member = members.get(name);
     const node = member?.node ?? rollout.cluster.nodes.find((each) => nameOf(each) === name);
-    const isInUse =
-      member === undefined ? node && readMarks(node).claim !== undefined : holdsSlot(member.phase) || isUnused(rollout, member, slot);
+    const claim = member === undefined && node ? readMarks(node).claim : undefined;
+    const isInUse = member === undefined ? claim !== undefined : holdsSlot(member.phase) || isUnused(rollout, member, slot);
+    // Another pool has taken the node over.
+    if (rollout.driver.isStanding === true && (claim?.target ?? slot.target) !== slot.target) continue;
     if (node === undefined)
       closing.set(name, { store: 'target', resource: resources.nodes, object: { name }, verb: 'check-gone', uid: slot.uid });
     else if (member !== undefined && withdrawn.has(member)) closing.set(name, closeSlot(node, slot));

@@ -1,13 +1,16 @@
+import { marks } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
-import { isRunOver, readyMarkSince } from '../../node/decode.js';
+import { isAtWork, isRunOver, readyMarkSince } from '../../node/decode.js';
 import { claimTime } from '../../node/history.js';
 import { hasRetryRequest } from '../../node/marks.js';
+import { annotateNode } from '../../node/patch.js';
 import { transitionFor } from '../../node/transitions.js';
-import { timeoutOf } from '../../objects/time.js';
+import { isMoment, minute, timeoutOf } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { quorumBlocker } from '../gates/control-plane.js';
+import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import { isByPerson, type RolloutNode } from '../node.js';
+import { awaitedTrial, whyCalledOff } from '../observe/trial.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 
@@ -16,18 +19,23 @@ export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.isGoing) return undefined;
     if (each.phase === 'Draining') return drain(rollout, each);
+    if (each.phase === 'Updating' && rebootRequest(each) !== undefined) return answerReboot(rollout, each);
     if (each.phase === 'Ready' || each.phase === 'Updating') return watchDeadline(rollout, each);
-    if (each.phase === 'Failed') return acceptFailure(rollout, each);
+    if (each.phase === 'Failed') return acceptFailure(rollout, each) ?? answerReboot(rollout, each);
     return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
   });
 
-/** Gives back the nodes whose pods do not leave: a cordon for nothing only costs capacity. */
+/** Gives back the nodes whose pods do not leave, or fail where they land: a cordon for nothing only costs capacity. */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
+    const { why, then } = transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
+    const harm = each.marks.claim && whyCalledOff(rollout, each);
+    const untouched = then.filter((effect) => effect !== 'remember refusal');
+    if (harm)
+      return decide('give-up', `Node/${each.name}`, `${harm}; the node is given back untouched`, markNode(rollout, each, untouched));
     const { plan, setback } = drainOf(rollout, each) ?? {};
     if (setback === undefined) return undefined;
-    const { why, then } = transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
     // A person's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
     return decide('give-up', `Node/${each.name}`, `${plan?.givenUp}; ${why}`, markNode(rollout, each, effects, setback));
@@ -54,14 +62,31 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   }
   // The template has changed, and the claim can follow only once the driver is ready for the new one.
   if (each.target === undefined) return undefined;
-  if (quorumBlocker(rollout, each) !== undefined) return undefined;
+  if ((quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each)) !== undefined) return undefined;
+  const hasPeers = isControlPlaneNode(each.node) && rollout.controlPlane()!.size > 1;
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
   const decision = decide('mark-ready', `Node/${name}`, row.why, [
     ...checkDrained(name, claim.since, rollout.policy.drainPodSelector),
     ...mirror(rollout, each, 'drained'),
-    ...markNode(rollout, each, row.then),
+    ...markNode(rollout, each, hasPeers ? [...row.then, 'ask before reboot'] : row.then),
   ])!;
   return isControlPlaneNode(each.node) ? { ...decision, reliesOn: [...rollout.controlPlane()!.keys()] } : decision;
+}
+
+/** The wait may be long and is not the update's fault, so its timeout starts again afterwards. */
+function answerReboot(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+  const [request, { now }] = [rebootRequest(each), rollout];
+  const answer = (why: string, notes: Record<string, string>) =>
+    decide('configure', `Node/${each.name}`, why, [annotateNode(each.node, notes)])!;
+  if (request === undefined || !isAtWork(each)) return undefined;
+  if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute)
+    return answer('its agent asks to reboot', { [marks.reboot]: `seen ${now}` });
+  if (rebootBlocker(rollout, each) !== undefined) return undefined;
+  const notes = { [marks.reboot]: 'agreed', ...(each.marks.readySince && { [marks.readySince]: now }) };
+  return {
+    ...answer('the other control plane nodes are alive, so it may reboot', notes),
+    reliesOn: [...(rollout.controlPlane()?.keys() ?? [])],
+  };
 }
 
 /** An agent never reports a configuration that it has applied before. */

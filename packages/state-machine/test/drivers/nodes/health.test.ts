@@ -108,7 +108,7 @@ describe('the members of the pool', () => {
   it('the rollout is not complete before a node that left has been given back', () => {
     const pool = new Pool('ab').settle().update('a').event('b', 'attempt-started').patch('b', leave).settle(1);
     expect(pool.plan()).toMatchObject({ isComplete: false, blocker: { code: 'AGENT', cause: expect.stringContaining('b left the pool') } });
-    expect([pool.event('b', 'update-failed').settle().state(), pool.away()]).toEqual(['complete', '']);
+    expect([pool.event('b', 'update-succeeded').settle().state(), pool.away()]).toEqual(['complete', '']);
   });
 
   it('without otherNodes, a node that leaves with a slot counts as lost', () => {

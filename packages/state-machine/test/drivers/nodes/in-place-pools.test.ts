@@ -281,7 +281,6 @@ describe('several pools', () => {
 describe('a deleted pool', () => {
   it.each<[string, (cluster: Cluster) => unknown]>([
     ['is drained', () => undefined],
-    ['has failed', (cluster) => cluster.event('a', 'attempt-started').event('a', 'update-failed').settle()],
     ['is updated', (cluster) => cluster.update('a')],
     [
       'is closed',

@@ -44,6 +44,7 @@ describe('a rollout of nodes without Machines', () => {
     const pool = new Pool('abc', { maxUnavailable: 2, canary: 1 }, {}, [web('a'), web('b')]);
     const updates: string[] = [];
     for (let round = 0; round < 100 && pool.state() !== 'complete'; round += 1) {
+      if (pool.state() === 'CANARY_TRIAL') pool.minute += 1;
       pool.step(round % 2 === 0 ? writes : Infinity);
       expect(pool.away().length).toBeLessThanOrEqual(updates.length === 0 ? 1 : 2);
       updates.push(...pool.inPhase('Ready'));

@@ -89,14 +89,10 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.change(first, gpus('8')).after(0), pool.report().failed]).toEqual([2, 0]);
   });
 
-  it.each([
-    [{}, 3],
-    [{ stopAfterFailures: 1 }, 2],
-    [{ failureBudget: 0 }, 2],
-  ])('under %j the other slot has started %i nodes after that failure', (policy, started) => {
+  it.each([{}, { stopAfterFailures: 1 }, { failureBudget: 0 }])('under %j the other slot starts no node after that failure', (policy) => {
     const pool = updated({ after: gpus('0') }, { ...policy, maxUnavailable: 2 });
     pool.after(30);
-    expect(pool.update(second)).toBe(started);
+    expect(pool.update(second)).toBe(2);
   });
 
   it('a node that is not compared is back, even if the policy changes afterwards', () => {
@@ -137,7 +133,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
 it('a worse node counts against the limit of its own MachineDeployment', () => {
   const pool = new Controlled({}, 4, 2);
   expect(pool.update(first, gpus('0'))).toBe(2);
-  pool.update(second);
+  pool.succeed(second).after(1);
   expect([pool.started.length, pool.started.includes(third)]).toEqual([3, false]);
 });
 

@@ -11,6 +11,7 @@ const inZone = (zone: string) => ({ metadata: { labels: { 'topology.kubernetes.i
 describe.each(planners)('after a bad version, under %s', (_, Rollout) => {
   it('the pods that it broke do not excuse the next one', () => {
     const pool = new Rollout(soak);
+    pool.pods = [web(first)];
     pool.update(first);
     pool.pods = [web(first, backedOff(1))];
     pool.after(120);

@@ -15,7 +15,7 @@ const stepIsOver = { ...unready, containerStatuses: [{ ready: false, state: { te
 
 describe.each(planners)('under %s', (_, Rollout) => {
   /** The canary is back at minute 10, and has these pods from minute 40 on. Returns the minute in which the next nodes start. */
-  function soakEnd(pods: readonly Pod[], before: readonly Pod[] = []) {
+  function soakEnd(pods: readonly Pod[], before: readonly Pod[] = [app({})]) {
     const pool = new Rollout(policy);
     pool.pods = before;
     pool.update(first);
@@ -49,7 +49,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
   it.each<[string, readonly Pod[], number | 'never']>([
     ['on the canary', [app(backedOff(1))], 70],
     ['on another node', [app(backedOff(1), third)], 70],
-    ['in one replica on another node', [app(backedOff(1), third), app({}, second)], 'never'],
+    ['in one replica on another node', [app(backedOff(1), third), app({}, second), app({})], 'never'],
   ])('with an app that was broken before %s, the soak ends at minute %p', (__, before, minute) => {
     expect(soakEnd([app(backedOff(1))], before).minute).toBe(minute);
   });
@@ -59,6 +59,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     ['lost GPUs', (pool, isIll) => pool.change(first, gpus(isIll ? '0' : '8'))],
   ])('after the soak, %s on the canary holds back new starts without repeating it', (__, befall) => {
     const pool = new Rollout({ ...policy, maxUnavailable: 3 }, 6);
+    pool.pods = [app({})];
     pool.update(first);
     pool.after(60);
     befall(pool, true);

@@ -78,15 +78,9 @@ describe('a node that is updated and on which nothing starts', () => {
   };
 
   it.each<[string, readonly Pod[], string | undefined]>([
-    ['no pod at all runs there', [on('node-01', 'web', false)], 'PODS_NOT_STARTING'],
     [
       'DaemonSets run, but nothing else',
       [on('node-01', 'a', true, daemon), on('node-01', 'b', false), on('node-01', 'c', false)],
-      'PODS_NOT_STARTING',
-    ],
-    [
-      'an application runs elsewhere, and not there',
-      [on('node-01', 'a', true, daemon), on('node-01', 'web', false), on('node-02', 'web-2', true, owner('web'))],
       'PODS_NOT_STARTING',
     ],
     [
@@ -100,18 +94,6 @@ describe('a node that is updated and on which nothing starts', () => {
     const report = reportOf(with_(...pods));
     expect(report.selection).toBe(selection);
     expect(report.warnings.map(({ code }) => code)).toEqual(selection === undefined ? [] : ['NOTHING_STARTS']);
-  });
-
-  it('holds it up for half an hour, and says so', () => {
-    const pool = with_(on('node-01', 'web', false));
-    pool.settle();
-    expect(pool.selected()).toEqual([]);
-    expect(reportOf(pool).nodes[1]?.detail).toBe(
-      'none of the 1 pods on node node-01 has become ready since its update; the next node waits until one does, and at most until 2026-11-30T12:40:00.000Z',
-    );
-    pool.pass(24);
-    pool.settle();
-    expect(pool.selected()).toEqual(['node-02']);
   });
 });
 
@@ -128,16 +110,16 @@ describe("after a long update by Gardener's agent, which records no end", () => 
     return pool;
   };
 
-  it.each<[string, number, readonly Taint[], readonly Pod[]]>([
-    ['pods that do not start', 30, [], [pod('web', 'node-01', { status: { phase: 'Pending' } })]],
-    ['a new taint', 60, [taint('example.com/driver-missing')], []],
-  ])('the next node waits for %s, %i minutes from the report', (_, minutes, taints, pods) => {
-    const pool = afterLongUpdate(taints, pods);
-    pool.pass(minutes - 1);
-    pool.settle();
-    expect(pool.selected()).not.toContain('node-02');
-    pool.pass(1);
-    pool.settle();
-    expect(pool.selected()).toEqual(['node-02']);
-  });
+  it.each<[string, number, readonly Taint[], readonly Pod[]]>([['a new taint', 60, [taint('example.com/driver-missing')], []]])(
+    'the next node waits for %s, %i minutes from the report',
+    (_, minutes, taints, pods) => {
+      const pool = afterLongUpdate(taints, pods);
+      pool.pass(minutes - 1);
+      pool.settle();
+      expect(pool.selected()).not.toContain('node-02');
+      pool.pass(1);
+      pool.settle();
+      expect(pool.selected()).toEqual(['node-02']);
+    },
+  );
 });

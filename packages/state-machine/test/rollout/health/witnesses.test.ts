@@ -1,0 +1,195 @@
+import type { Pod } from '@gardener-inplace/api';
+import { describe, expect, it } from '@jest/globals';
+import type { PoolPolicy } from '../../../src/index.js';
+import { type Kind, kinds } from '../../stories/kinds.js';
+import { backedOff, exited, first, fourth, notReady, podOf, ready, type Rollout, second, third, unready } from './rollouts.js';
+
+const every = Object.keys(kinds) as readonly Kind[];
+const automatic = every.filter((kind) => !kind.startsWith('manual'));
+const draining = automatic.filter((kind) => kind !== 'selecting conductor');
+
+const crashing = backedOff(1);
+const pulling = { ...unready, phase: 'Pending', containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }] };
+const noImage = { ...pulling, containerStatuses: [{ state: { waiting: { reason: 'ImagePullBackOff' } } }] };
+
+const app = (name: string, node: string, status?: object) => podOf('ReplicaSet', name, node, status);
+const daemon = (node: string, status?: object) => podOf('DaemonSet', 'logs', node, status);
+const job = (name: string, status: object) => podOf('Job', name, first, status);
+const database = (revision: string, node: string, status?: object): Pod => {
+  const pod = podOf('StatefulSet', 'db', node, status);
+  return { ...pod, metadata: { ...pod.metadata, labels: { 'controller-revision-hash': revision } } };
+};
+
+/** The pods are created now. */
+function land(pool: Rollout, ...pods: readonly Pod[]): Rollout {
+  const created = pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, creationTimestamp: pool.time() } }));
+  pool.pods = [...pool.pods.filter((pod) => !pods.some(({ metadata }) => metadata?.name === pod.metadata?.name)), ...created];
+  return pool;
+}
+
+const becomes = (pool: Rollout, { metadata, status }: Pod): void =>
+  void (pool.pods = pool.pods.map((pod) => (pod.metadata?.name === metadata?.name ? ({ ...pod, status } as Pod) : pod)));
+
+/** The first node is back, and no other has started. */
+function afterFirst(kind: Kind, before: readonly Pod[], policy: PoolPolicy = {}): Rollout {
+  const pool = kinds[kind](policy, 4);
+  pool.pods = before;
+  return pool.release(first);
+}
+
+describe.each(every)('%s', (kind) => {
+  /** The pods have been there for 40 minutes when the next node could start. */
+  function judged(before: readonly Pod[], after: readonly Pod[]): Rollout {
+    const pool = land(afterFirst(kind, before), ...after);
+    pool.minute += 40;
+    return pool;
+  }
+
+  it.each<[string, readonly Pod[], readonly Pod[], string]>([
+    ['crashes, and was well before', [app('web', first)], [app('web', first, crashing)], 'had 1 ready pods in the pool before the update'],
+    ['crashes, and is well on an old node', [app('web', third)], [app('web', first, crashing)], 'well on nodes without the update'],
+    ['cannot pull its image', [app('web', first)], [app('web', first, noImage), app('api', first)], 'does not start (ImagePullBackOff)'],
+    ['is unready, and has fewer ready pods', [app('web', first)], [app('web', first, unready), app('api', first)], 'is not ready'],
+    [
+      'has one broken replica of three on old nodes',
+      [app('web', second), app('web', third), app('web', fourth, crashing)],
+      [app('web', first, crashing)],
+      'name apps/web under mayChange',
+    ],
+    ['is a new DaemonSet', [], [daemon(first, crashing)], 'apps/logs'],
+    ['is one of several that never start', [], [app('web', first, pulling), app('api', first, pulling)], 'no other workload starts'],
+  ])('no node starts, not after two days either, if a workload %s', (_, before, after, said) => {
+    const pool = judged(before, after);
+    expect([pool.after(0), pool.after(48 * 60), pool.report().isComplete]).toEqual([1, 1, false]);
+    expect(pool.said()).toContain(said);
+  });
+
+  it.each<[string, readonly Pod[], readonly Pod[]]>([
+    ['crashed before', [app('web', first, crashing), app('web', third)], [app('web', first, crashing)]],
+    ['crashes on old nodes too', [app('web', first), app('web', third)], [app('web', first, crashing), app('web', third, crashing)]],
+    ['is unready, and has as many ready pods', [app('web', first)], [app('web', first, unready), app('web', third)]],
+    ['has a wrong image tag', [app('web-old', first)], [app('web-new', first, noImage), app('web-newer', first, noImage)]],
+    ['is a StatefulSet with a wrong new tag', [database('1', first), database('1', third)], [database('2', first, noImage)]],
+    ['is a failing CronJob, beside a wrong tag', [], [job('report-1', crashing), job('backup-1', crashing), app('web', first, noImage)]],
+    ['is a DaemonSet that fails everywhere', [], [first, second, third, fourth].map((node) => daemon(node, noImage))],
+    ['is a DaemonSet that failed on this node before', [daemon(first, crashing), daemon(third)], []],
+  ])('the rollout finishes if a workload %s', (_, before, after) => {
+    const pool = judged(before, after);
+    for (const name of [second, third, fourth]) pool.update(name);
+    expect([pool.started.length, pool.report().isComplete]).toEqual([4, true]);
+  });
+
+  it.each<[string, (pool: Rollout) => unknown]>([
+    ['is well', (pool) => becomes(pool, app('web', first))],
+    ['is set aside', (pool) => pool.setAside(first, { as: 'accepted' })],
+    ['has a workload that may change', (pool) => (pool.policy = { ...pool.policy, mayChange: ['apps/web'] })],
+  ])('an illness ends when the node %s', (_, end) => {
+    const pool = judged([app('web', first)], [app('web', first, crashing)]);
+    expect(pool.after(0)).toBe(1);
+    end(pool);
+    expect(pool.after(0)).toBe(2);
+  });
+
+  it('a pod that is ready between two crashes does not end it', () => {
+    const pool = judged([app('web', first)], [app('web', first, crashing)]);
+    pool.after(0);
+    becomes(pool, app('web', first, { containerStatuses: [exited(1, pool.time(pool.minute - 5))] }));
+    expect([pool.after(0), pool.after(1)]).toEqual([1, 2]);
+  });
+
+  it('an updated node that goes down stops the others, although the limit has room', () => {
+    const pool = kinds[kind]({ maxUnavailable: 2 }, 6);
+    pool.update(first);
+    pool.change(first, notReady).after(0);
+    pool.update(second);
+    expect([pool.update(third), pool.change(first, { status: { conditions: [ready] } }).after(0)]).toEqual([3, 5]);
+  });
+
+  it('only an ill node takes a fix, and the others follow once it is well', () => {
+    const pool = judged([app('web', first)], [app('web', first, crashing)]);
+    pool.after(0);
+    pool.policy = { ...pool.policy, maxUnavailable: 3, manualMaximumParallel: 3 };
+    pool.newVersion().after(0);
+    expect(pool.started).toEqual([first, first]);
+    expect(land(pool.release(first), app('web', first, crashing)).after(0)).toBe(2);
+    becomes(pool, app('web', first));
+    expect(pool.after(0)).toBe(5);
+  });
+
+  it('an update that loses DRA devices leaves the node worse, where slices can be read', () => {
+    const slice = (generation: number, count: number) => ({
+      spec: { nodeName: first, driver: 'gpu.example.com', pool: { name: first, generation }, devices: Array(count).fill({}) },
+    });
+    const pool = kinds[kind]({}, 4);
+    pool.facts = { resourceSlices: [slice(1, 8)] };
+    pool.release(first).facts = { resourceSlices: [slice(1, 8), slice(2, 7)] };
+    expect(pool.after(1)).toBe(1);
+    pool.facts = { resourceSlices: [slice(2, 8)] };
+    expect(pool.after(1)).toBe(2);
+  });
+});
+
+describe.each(automatic)('with a canary, %s', (kind) => {
+  const policy = { canary: 1, soak: '10m', maxUnavailable: 3 };
+
+  it('a pod that is starting delays the end of the soak, and does not restart it', () => {
+    const pool = afterFirst(kind, [app('model', first)], policy);
+    expect([land(pool, app('model', first, unready)).after(0), pool.after(20)]).toEqual([1, 1]);
+    becomes(pool, app('model', first));
+    expect(pool.after(0)).toBe(4);
+  });
+
+  it('a control plane node is no canary for workers', () => {
+    const pool = kinds[kind](policy, 4).change(first, { metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } } });
+    expect([pool.update(first), pool.after(10), pool.update(second), pool.after(9), pool.after(1)]).toEqual([1, 2, 2, 2, 4]);
+  });
+
+  it('the first node with pods follows alone', () => {
+    const pool = afterFirst(kind, [app('web', third)], policy);
+    pool.after(0);
+    pool.after(10);
+    expect(pool.started).toEqual([first, third]);
+    pool.update(third);
+    expect(pool.started).toHaveLength(4);
+  });
+});
+
+describe.each(draining)('the node that tries the canary, %s', (kind) => {
+  const isOrdered = (pool: Rollout): boolean =>
+    pool.node(second).metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !== undefined;
+
+  /** The second node has just been drained, and its pod has this status on the canary. */
+  function drained(...landed: readonly Pod[]): Rollout {
+    const pool = afterFirst(kind, [app('web', second), app('api', third)], { canary: 1, soak: '10m', maxUnavailable: 3 });
+    pool.after(0);
+    pool.after(10);
+    land(pool, ...landed).after(0);
+    return pool;
+  }
+
+  it('is updated only when its pods are ready there, and the others follow at once', () => {
+    const pool = drained(app('web', first, pulling));
+    expect([pool.after(20), isOrdered(pool), pool.said()]).toEqual([2, false, expect.stringContaining('apps/web-node-01 has not started')]);
+    becomes(pool, app('web', first));
+    expect([pool.after(0), pool.after(1), isOrdered(pool), pool.report().warnings]).toEqual([2, 4, true, []]);
+  });
+
+  it.each([
+    ['crash', crashing, 0],
+    ['never become ready', unready, 30],
+  ])('is given back untouched if they %s', (_, status, minutes) => {
+    const pool = drained(app('web', first, status));
+    pool.after(minutes);
+    expect([pool.state(), isOrdered(pool), pool.after(600)]).toEqual(['', false, 2]);
+  });
+
+  it('does not wait for a workload that was not ready', () => {
+    const pool = drained(app('web', first), app('other', first, noImage));
+    expect([pool.after(1), isOrdered(pool)]).toEqual([4, true]);
+  });
+
+  it('goes on if none lands there, and says so', () => {
+    const pool = drained();
+    expect([pool.after(1), isOrdered(pool), pool.said()]).toEqual([4, true, expect.stringContaining('the canary ran no workload')]);
+  });
+});
