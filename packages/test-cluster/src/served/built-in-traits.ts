@@ -35,6 +35,7 @@ export const builtInTraits: Readonly<Record<string, Traits>> = {
   'apps/daemonsets': { ...workload, shortNames: ['ds'] },
   'apps/statefulsets': { ...workload, shortNames: ['sts'] },
   'storage.k8s.io/volumeattachments': { status: true, conditionalOnly: true, statusWriteKeeps: 'all-but-status' },
+  'resource.k8s.io/resourceslices': { generation: true },
   'certificates.k8s.io/certificatesigningrequests': { status: true, subresources: ['approval'], shortNames: ['csr'] },
   'apiextensions.k8s.io/customresourcedefinitions': { status: true, generation: true, conditionalOnly: true, shortNames: ['crd'] },
   'admissionregistration.k8s.io/validatingwebhookconfigurations': { generation: true, conditionalOnly: true },
