@@ -73,6 +73,13 @@ rules:
       - list
       - watch
   - apiGroups:
+      - resource.k8s.io
+    resources:
+      - resourceslices
+    verbs:
+      - list
+      - watch
+  - apiGroups:
       - apps
     resources:
       - replicasets
@@ -136,6 +143,37 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: gardener-inplace-controller:in-place-pools
+subjects:
+  - kind: ServiceAccount
+    name: gardener-inplace-controller
+    namespace: {{ quote .Release.Namespace }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: gardener-inplace-controller:node-leases
+  namespace: kube-node-lease
+  labels:
+    app.kubernetes.io/name: gardener-inplace-controller
+rules:
+  - apiGroups:
+      - coordination.k8s.io
+    resources:
+      - leases
+    verbs:
+      - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: gardener-inplace-controller:node-leases
+  namespace: kube-node-lease
+  labels:
+    app.kubernetes.io/name: gardener-inplace-controller
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: gardener-inplace-controller:node-leases
 subjects:
   - kind: ServiceAccount
     name: gardener-inplace-controller

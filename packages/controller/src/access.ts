@@ -57,13 +57,17 @@ export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule
 export const eventAccess: readonly AccessRule[] = [{ apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] }];
 
 /**
- * Optional permissions for drains: to set the condition `DisruptionTarget` on a pod before deleting it, and to see which pods are tied to
- * their node by a volume.
+ * Optional permissions: to set the condition `DisruptionTarget` on a pod before deleting it, to see which pods are tied to their node by a
+ * volume, and to notice DRA devices that an update loses.
  */
 export const disruptionAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] },
   { apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] },
+  { apiGroups: ['resource.k8s.io'], resources: ['resourceslices'], verbs: ['list', 'watch'] },
 ];
+
+/** Optional permission to see which kubelets are alive. */
+export const nodeLeaseAccess = { namespace: 'kube-node-lease', rules: [{ ...leases, verbs: ['list'] }] };
 
 /** Optional permissions for the policy `waitForPods`, to tell a scale-down from pods that are not created. */
 export const workloadAccess: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];

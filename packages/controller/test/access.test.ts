@@ -1,6 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { type MachineDeployment, marks, resources } from '@gardener-inplace/api';
 import { type AccessRule, createKubeClient, createLeaderElector } from '@gardener-inplace/kube-runtime';
+import { nodeLeaseAccess } from '../src/access.js';
 import { controlAccess, createPoolRecorder, disruptionAccess, eventAccess, targetAccess } from '../src/index.js';
 import { namespace, pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 
@@ -21,10 +22,10 @@ async function askedFor(
   const asked = new Set<string>();
   world.cluster.onRequest(({ verb, resource, subresource, namespace: at, name, userAgent }) => {
     // Only rules of leases name objects, and nothing that is created has a name yet.
-    const object = resource === 'leases' && verb !== 'create' ? ` ${name}` : '';
+    const object = resource === 'leases' && verb !== 'create' && verb !== 'list' ? ` ${name}` : '';
     const right = `${verb} ${[resource, subresource].filter(Boolean).join('/')}${object}`;
     if (userAgent.startsWith('control ')) asked.add(`${at ?? 'everywhere'} ${right}`);
-    if (userAgent.startsWith('target ')) asked.add(`${resource === 'events' ? `target/${at}` : 'nodes'} ${right}`);
+    if (userAgent.startsWith('target ')) asked.add(`${resource === 'events' || resource === 'leases' ? `target/${at}` : 'nodes'} ${right}`);
   });
   const recorder = createPoolRecorder({ control, target });
   const elector = createLeaderElector({ client: control, namespace, name: 'gardener-inplace-controller', retryMilliseconds: 20 });
@@ -98,6 +99,7 @@ it('§12.5 the rules say exactly what the controller asks each server for, from 
     [
       ...rightsOf(namespace, [...controlAccess, ...eventAccess]),
       ...rightsOf('target/default', eventAccess),
+      ...rightsOf(`target/${nodeLeaseAccess.namespace}`, nodeLeaseAccess.rules),
       ...rightsOf('nodes', [...targetAccess, ...disruptionAccess]),
     ].toSorted(),
   );

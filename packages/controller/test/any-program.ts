@@ -8,7 +8,7 @@ import {
   type KubeClient,
   type KubeObject,
   type Occurrence,
-  silentLogger as log,
+  silentLogger,
 } from '@gardener-inplace/kube-runtime';
 import { createVirtualTime } from '@gardener-inplace/simulation';
 import { assignmentOf, decodeNode, hostReportOf, type PoolPolicy, transitionNode } from '@gardener-inplace/state-machine';
@@ -53,6 +53,11 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
     /** What the update of a node leads to. Default: success. */
     outcomes: {} as Record<string, 'fails' | 'hangs'>,
     error: undefined as unknown,
+    /** How many watches `start` must not wait for. */
+    refusedWatches: 0,
+    /** The warnings in the log or of `onWarning`. */
+    warnings: [] as string[],
+    clock,
     annotate: (name: string, annotations: object) =>
       agent.patch(resources.nodes, { name }, { type: 'merge', body: { metadata: { annotations } } }),
     until: (condition: () => boolean): Promise<void> => time.runUntil(condition, { limitMilliseconds: 3_600_000 }),
@@ -80,7 +85,9 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       const { signal } = stopping;
       metrics = createMetrics({ program: 'test', version: '1', withProcess: false });
       const recorder = { record: (event: Occurrence) => void pool.events.push(event), flush: async () => {}, stop: async () => {} };
-      const shared = { clock, recorder, metrics, policy };
+      const onWarning = (text: string): void => void pool.warnings.push(text);
+      const log = { ...silentLogger, warn: (fields: unknown) => onWarning(JSON.stringify(fields)) };
+      const shared = { clock, recorder, metrics, policy, onWarning };
       const lease = { namespace: 'kube-system', name: 'pool' };
       const running = {
         runPoolController: () =>
@@ -92,7 +99,7 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
         [program]()
         .catch((error: unknown) => (pool.error = error));
       end = async () => void (stopping.abort(), await running);
-      const watches = { runPoolController: 7, runConductor: 4, runNodeRollout: 4, runInPlacePools: 5 }[program];
+      const watches = { runPoolController: 8, runConductor: 5, runNodeRollout: 5, runInPlacePools: 6 }[program] - pool.refusedWatches;
       while (cluster.watches.count < watches && pool.error === undefined) await setTimeout(5);
     },
     async stop(): Promise<void> {

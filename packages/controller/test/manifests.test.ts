@@ -36,6 +36,8 @@ describe('§7.d the manifests of the controller', () => {
       'shoot--dev--demo RoleBinding',
       '- ClusterRole',
       '- ClusterRoleBinding',
+      'kube-node-lease Role',
+      'kube-node-lease RoleBinding',
       'default Role',
       'default RoleBinding',
       'shoot--dev--demo ConfigMap',
@@ -52,6 +54,8 @@ describe('§7.d the manifests of the controller', () => {
     expect(target.map(({ kind, metadata }) => `${metadata?.namespace ?? '-'} ${kind}`)).toEqual([
       '- ClusterRole',
       '- ClusterRoleBinding',
+      'kube-node-lease Role',
+      'kube-node-lease RoleBinding',
       'default Role',
       'default RoleBinding',
     ]);
@@ -59,12 +63,12 @@ describe('§7.d the manifests of the controller', () => {
       { apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] },
     ]);
     const user = { kind: 'User', name: 'inplace', apiGroup: 'rbac.authorization.k8s.io' };
-    expect(target.flatMap((object) => (object as unknown as { subjects?: readonly unknown[] }).subjects ?? [])).toEqual([user, user]);
+    expect(target.flatMap((object) => (object as unknown as { subjects?: readonly unknown[] }).subjects ?? [])).toEqual([user, user, user]);
   });
 
   it('name each object once where the machines are in the namespace default', () => {
     const inDefault = controllerManifests({ ...options, config: { namespace: 'default' } }).control.filter(({ kind }) => kind === 'Role');
-    expect(inDefault).toHaveLength(1);
+    expect(inDefault.map(({ metadata }) => metadata?.namespace)).toEqual(['default', 'kube-node-lease']);
   });
 
   it.each(['kube-system', 'default', 'shoot--dev--demo'])('are each an object of its own with the machines in %s', (namespace) => {
@@ -100,8 +104,8 @@ describe('§7.d the manifests of the controller', () => {
         .map(({ metadata }) => metadata?.name),
     );
     expect(bindings).toEqual([
-      Array.from({ length: 3 }, () => 'gardener-inplace-controller:shoot--a'),
-      Array.from({ length: 3 }, () => 'gardener-inplace-controller:shoot--b'),
+      ['', '', ':node-leases', ''].map((suffix) => `gardener-inplace-controller:shoot--a${suffix}`),
+      ['', '', ':node-leases', ''].map((suffix) => `gardener-inplace-controller:shoot--b${suffix}`),
     ]);
   });
 

@@ -79,7 +79,7 @@ export async function startManualPool(names: readonly string[]) {
         (plan) => (pool.end = plan?.state),
         (error: unknown) => (pool.end = error),
       );
-      while (cluster.watches.count < 4) await setTimeout(5);
+      while (cluster.watches.count < 5) await setTimeout(5);
     },
     async stop(): Promise<void> {
       stopping.abort();

@@ -18,7 +18,7 @@ describe('typical use', () => {
 
     const { items } = JSON.parse(said[0] ?? '') as { readonly items: readonly KubeObject[] };
     expect(items.map(({ kind }) => kind)).toContain('Deployment');
-    expect(target.map(({ kind }) => kind)).toEqual(['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding']);
+    expect(target.map(({ kind }) => kind)).toEqual(['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding', 'Role', 'RoleBinding']);
   });
 
   it('embeds the controller, until its signal aborts', async () => {

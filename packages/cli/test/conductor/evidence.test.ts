@@ -59,7 +59,7 @@ describe('roll', () => {
     shoot.onSelected = () => undefined;
     const rolling = shoot.run('roll gpu --yes');
     // Nodes, pods, budgets and volumes.
-    while (shoot.selections.length === 0 || cluster.watches.count < 4) await setTimeout(10);
+    while (shoot.selections.length === 0 || cluster.watches.count < 5) await setTimeout(10);
     let attempts = 0;
     shoot.onSelected = shoot.finish;
     cluster.faults.add({ match: { verb: 'watch', resource: 'pods' }, effect: { type: 'error', code: 503 }, times: 2 });

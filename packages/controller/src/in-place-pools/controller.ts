@@ -30,7 +30,6 @@ export async function runInPlacePools(options: InPlacePoolOptions, signal: Abort
   const loop = createLoop({
     ...{ target: client, log, clock, metrics, recorder, onWatching, settleMilliseconds },
     readPod: createPlanPodReader(undefined),
-    onVolumesRefused: (error) => log.warn({ err: error }, 'Cannot list PersistentVolumes; pods that are tied to a node are not noticed'),
   });
   const pools = createInformer<InPlacePool>(client, resources.inPlacePools, { onFailure: loop.onWatchFailure });
   loop.addCache('pools', resources.inPlacePools.plural, pools);

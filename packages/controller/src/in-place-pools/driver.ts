@@ -12,6 +12,7 @@ import {
 import { reviewInPlacePool } from '@gardener-inplace/validation';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { type Driver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
+import { workOf } from '../loop/events.js';
 import type { Loop } from '../loop/loop.js';
 import { workloadsAround } from '../loop/workloads.js';
 import { createStatusWriter } from './status.js';
@@ -24,6 +25,10 @@ const orphansMilliseconds = 2000;
 const behindMilliseconds = 1000;
 
 const isComplete = (pool: InPlacePool): boolean => findCondition(pool, 'Complete')?.status === 'True';
+
+/** The record is opaque, but it names nodes as JSON strings. A match by chance only adds pods to a plan. */
+const concerns = (pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean =>
+  selectsNode(pool, node) || pool.status?.record?.includes(`"${nameOf(node)}"`) === true;
 
 function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
   const [complete, blocked] = [findCondition(pool, 'Complete'), findCondition(pool, 'Blocked')];
@@ -64,11 +69,11 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     }
     if (status.isBehind()) return nothingToDo(behindMilliseconds);
     const nodes = valuesOf(caches.nodes.list());
-    const around = [...nodes.filter((node) => selectsNode(pool, node) || isControlPlaneNode(node)), ...takenNodes(caches)];
+    const around = [...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)), ...takenNodes(caches)];
     const evicted = pool.spec.policy?.['waitForPods'] === true ? evictedWorkloads({ record: pool.status?.record }) : undefined;
-    const { pods, budgets, volumes } = workloadsAround(caches, new Set(around.map(nameOf)), evicted);
+    const { pods, budgets, volumes, resourceSlices } = workloadsAround(caches, new Set(around.map(nameOf)), evicted);
     const review = reviewInPlacePool(pool, { pools, nodes, namespace, serverVersion });
-    return planOf({ pool, pools, nodes, pods, budgets, volumes, review, ...facts }, pass);
+    return planOf({ pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts }, pass);
   }
 
   async function planOf(
@@ -81,6 +86,7 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     const { decisions, calls = [], requeueAfter } = found;
     const write = status.plan(pool, found.status);
     return {
+      work: workOf(found.poolStatus),
       reliesOn: {
         // A plan that changes nothing trusts nothing.
         nodes: decisions.length === 0 && write.steps.length === 0 ? [] : found.reliesOn,
@@ -98,7 +104,7 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
   }
 
   const poolsOfNode = (node: CheckedObject<Node>): readonly string[] => [
-    ...cache.list().flatMap((pool) => (selectsNode(pool, node) ? nameOf(pool) : [])),
+    ...cache.list().flatMap((pool) => (concerns(pool, node) ? nameOf(pool) : [])),
     ...(isControlPlaneNode(node) || isTaken(node) ? rolling() : []),
   ];
   caches.nodes.onChange({

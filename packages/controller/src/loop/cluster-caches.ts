@@ -1,24 +1,18 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
-import { type Clock, createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import { type CheckedObject, decodeNode, hasRelevantChange, holdsSlot, readObject } from '@gardener-inplace/state-machine';
 import { hasPodChanged, type PodReader, readNode } from './cached-objects.js';
 import type { Driver } from './driver.js';
-import { type CachedVolume, createVolumeCache } from './volume-cache.js';
+import { createOptionalCaches, type OptionalOptions } from './optional-caches.js';
 
 /** What every driver reads, checked once on arrival. Nothing is decided before all of it has synced. */
-export interface ClusterCaches {
+export interface ClusterCaches extends ReturnType<typeof createOptionalCaches> {
   readonly nodes: Informer<CheckedObject<Node>>;
   readonly pods: Informer<CheckedObject<Pod>>;
   readonly budgets: Informer<CheckedObject<PodDisruptionBudget>>;
-  readonly volumes: Informer<CachedVolume>;
 }
 
-interface CacheOptions {
-  readonly readPod: PodReader;
-  readonly clock: Clock;
-  readonly onFailure: (error: unknown) => void;
-  readonly onVolumesRefused: (error: unknown) => void;
-}
+type CacheOptions = Omit<OptionalOptions, 'serving'> & { readonly readPod: PodReader };
 
 /** The pool that a node's label names, as a list of one or none. */
 export const poolNamesOf = (node: KubeObject | undefined): readonly string[] => {
@@ -41,7 +35,7 @@ export function isTaken(node: CheckedObject<Node>): boolean {
 export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
 
 /** Creates the caches; `start` fills them. An informer has one type for what arrives and what it stores: `transform` gets the raw object. */
-export function createClusterCaches(target: KubeClient, { readPod, clock, onFailure, onVolumesRefused }: CacheOptions): ClusterCaches {
+export function createClusterCaches(target: KubeClient, { readPod, clock, onFailure, onRefused }: CacheOptions): ClusterCaches {
   const nodes = createInformer<CheckedObject<Node>>(target, resources.nodes, {
     onFailure,
     transform: readNode,
@@ -58,7 +52,7 @@ export function createClusterCaches(target: KubeClient, { readPod, clock, onFail
       onFailure,
       transform: (raw) => readObject('PodDisruptionBudget', raw),
     }),
-    volumes: createVolumeCache(target, { serving: nodes.synced, clock, onFailure, onVolumesRefused }),
+    ...createOptionalCaches(target, { serving: nodes.synced, clock, onFailure, onRefused }),
   };
 }
 
@@ -98,12 +92,14 @@ export function follow<T extends KubeObject>(cache: Informer<T>, enqueue: Enqueu
   });
 }
 
-export function followCluster({ nodes, pods, budgets }: ClusterCaches, driver: Driver, enqueue: Enqueue): void {
+export function followCluster({ nodes, pods, budgets, slices }: ClusterCaches, driver: Driver, enqueue: Enqueue): void {
   follow(nodes, enqueue, { poolsOf: (node) => driver.poolsOfNode(node), matters: hasRelevantChange });
   // A drain goes on as soon as a pod has left.
   const delayOf = (pod: CheckedObject<Pod>): number => (nodes.get(nodeNameOf(pod))?.value?.spec?.unschedulable ? 0 : gatherMilliseconds);
   follow(pods, enqueue, { poolsOf: (pod) => driver.poolsOfPod(pod), matters: hasPodChanged, delayOf });
   follow(budgets, enqueue, { poolsOf: (budget) => driver.poolsOfBudget(budget), delayOf: () => gatherMilliseconds });
+  const poolsOn = (node: CheckedObject<Node> | undefined): readonly string[] => (node === undefined ? [] : driver.poolsOfNode(node));
+  follow(slices, enqueue, { poolsOf: ({ spec }) => poolsOn(nodes.get(spec?.nodeName ?? '')), delayOf: () => gatherMilliseconds });
 }
 
 /** A watch that has not failed for this long is open. The first bookmark would show that only after a minute. */

@@ -1,6 +1,14 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
-import type { awaitedWorkloads, Call, CheckedObject, Decision, EvictionAnswer, PoolStatus } from '@gardener-inplace/state-machine';
+import type {
+  awaitedWorkloads,
+  Call,
+  CheckedObject,
+  Decision,
+  EvictionAnswer,
+  Heartbeats,
+  PoolStatus,
+} from '@gardener-inplace/state-machine';
 import type { Answers } from '../calls/runner.js';
 import type { LiveRead } from './live-nodes.js';
 import type { Refusal } from './perform.js';
@@ -36,12 +44,18 @@ export interface Facts {
   readonly evictions: Readonly<Record<string, EvictionAnswer>>;
   readonly answers: Answers;
   readonly unwritable: Readonly<Record<string, string>>;
+  readonly heartbeats: Heartbeats | undefined;
 }
+
+/** The names of a pool's nodes, and whether its rollout is running or starts with this plan. */
+export type Work = { readonly nodes: readonly string[]; readonly isRunning: boolean };
 
 /** What a driver wants to do with a pool now. */
 export interface Plan {
   /** The nodes that the plan trusts, and how to plan again with what the server says about them. */
   readonly reliesOn?: { readonly nodes: readonly string[]; replan(live: LiveRead): Promise<Plan> };
+  /** A plan that finds work is dropped if it was made without the Leases. Default: the same as in the last plan. */
+  readonly work?: Work;
   /** For Events and metrics. Default: they stay as they are. */
   readonly view?: (() => PoolView) | 'gone' | undefined;
   /** The checks and hooks that are due. It is asked only once the record is stored. Undefined leaves the running ones alone. */

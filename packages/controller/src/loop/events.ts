@@ -38,6 +38,8 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
 export const isOver = ({ state, blocker }: PoolStatus): boolean =>
   state === 'done' || (state === 'held' && blocker?.code !== 'PAUSED' && blocker?.code !== 'MANUAL');
 
+export const workOf = (status: PoolStatus) => ({ nodes: status.nodes.map(({ name }) => name), isRunning: !isOver(status) });
+
 const namesOf = ({ nodes }: PoolStatus, ...states: readonly string[]): readonly string[] =>
   nodes.filter(({ state }) => states.includes(state)).map(({ name }) => name);
 

@@ -20,6 +20,8 @@ import { type ClusterCaches, createClusterCaches, createWatchCheck, type Enqueue
 import type { Driver } from './driver.js';
 import { createPoolEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
+import { createHeartbeatReader } from './heartbeats.js';
+import type { OnRefused } from './optional-caches.js';
 import { createPoolWrites } from './own-writes.js';
 import { createPoolMetrics } from './pool-metrics.js';
 import { createReconciler } from './reconcile.js';
@@ -41,8 +43,8 @@ export interface LoopOptions {
   readonly settleMilliseconds?: number | undefined;
   /** How long to wait for the caches. Default: that of `runController`. */
   readonly syncTimeoutMilliseconds?: number | undefined;
-  /** Called once if PersistentVolumes may not be read. The loop works without them. */
-  readonly onVolumesRefused: (error: unknown) => void;
+  /** Default: a warning in the log. */
+  readonly onRefused?: OnRefused;
   /** For checks and hooks. */
   readonly calling?: Pick<PoolCallOptions, 'allowCommands' | 'describeTarget' | 'onAnswer'> | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
@@ -89,7 +91,9 @@ export function createLoop(options: LoopOptions): Loop {
     running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
   }
 
-  const caches = createClusterCaches(target, { readPod, clock, onFailure: onWatchFailure, onVolumesRefused: options.onVolumesRefused });
+  const { onRefused = (what, loss, err) => log.warn({ err, what, loss }, 'Optional right is missing') } = options;
+  const caches = createClusterCaches(target, { readPod, clock, onFailure: onWatchFailure, onRefused });
+  const heartbeats = createHeartbeatReader(target, caches, clock, onRefused);
   const watchChecks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);
   const brokenWatch = (): unknown => watchChecks.map((check) => check()).find((failure) => failure !== undefined);
   const informers: Record<string, Informer<KubeObject>> = { ...caches };
@@ -122,7 +126,7 @@ export function createLoop(options: LoopOptions): Loop {
         throw broken;
       }
       if (!reconcilers.has(pool)) {
-        const shared = { control, target, readPod, evictions, calls, clock, log, metrics: poolMetrics };
+        const shared = { control, target, readPod, evictions, heartbeats, enqueue, calls, clock, log, metrics: poolMetrics };
         const own = { ownWrites: trackWrites(), events: recorder && createPoolEvents(pool, recorder, caches) };
         reconcilers.set(pool, createReconciler(pool, driver, { ...shared, ...own, onGone: () => reconcilers.delete(pool) }));
       }

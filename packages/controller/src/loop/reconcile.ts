@@ -10,10 +10,12 @@ import {
 import { awaitedWorkloads, type DecisionKind, type Write } from '@gardener-inplace/state-machine';
 import type { PoolCalls } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
-import type { Driver, Facts, Pass, Plan, Step } from './driver.js';
+import type { Enqueue } from './cluster-caches.js';
+import type { Driver, Facts, Pass, Plan, Step, Work } from './driver.js';
 import type { PoolEvents } from './events.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { createFaultyNodes, nodeOf } from './faulty-nodes.js';
+import type { HeartbeatReader } from './heartbeats.js';
 import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 import { type Performer, performWrites, type Refusal } from './perform.js';
@@ -23,6 +25,8 @@ import type { PoolMetrics } from './pool-metrics.js';
 interface Surroundings extends Performer {
   readonly ownWrites: PoolWrites;
   readonly evictions: EvictionMemory;
+  readonly heartbeats: HeartbeatReader;
+  readonly enqueue: Enqueue;
   readonly readPod: PodReader;
   readonly calls: PoolCalls;
   readonly clock: Clock;
@@ -73,10 +77,12 @@ export function createReconciler(
   let refusedRounds = 0;
   let lastClosing = -Infinity;
   let isMeasured = false;
+  /** Undefined while the pool is idle. */
+  let work: Work | undefined;
 
-  function takeFacts(): Facts {
+  function takeFacts(heartbeats: Facts['heartbeats']): Facts {
     const now = new Date(clock.now());
-    return { now, evictions: around.evictions.answers(now), answers: calls.answers(pool), unwritable: faulty.unwritable() };
+    return { now, evictions: around.evictions.answers(now), answers: calls.answers(pool), unwritable: faulty.unwritable(), heartbeats };
   }
 
   /** Plans from the caches, and again from the server if the plan rests on the health of nodes. */
@@ -140,9 +146,13 @@ export function createReconciler(
 
   return async ({ signal }) => {
     if (around.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
+    const wasIdle = work === undefined;
+    const heartbeats = wasIdle ? undefined : await around.heartbeats.read(signal);
     let taken: Facts | undefined;
-    const facts = (): Facts => (taken ??= takeFacts());
+    const facts = (): Facts => (taken ??= takeFacts(heartbeats));
     const plan = await decide({ signal, facts, replicas: (holder) => readReplicas(target, awaitedWorkloads(holder), { signal }) });
+    if (plan.work !== undefined) work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
+    if (wasIdle && work !== undefined) return { againAfterMilliseconds: 0 };
     const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];
     // Such a plan expects its write to succeed, so its status would make alerts and Events come and go.
     const isRetry = steps.some(({ writes }) => writes.some(faulty.isRetry));
@@ -158,6 +168,9 @@ export function createReconciler(
     const asked = await plan.end({ applied, isRefused: refusals.length > 0 });
     if (refusals.length > 0) return { againAfterMilliseconds: refusalBackoff(refusals, refusedRounds++) };
     refusedRounds = 0;
+    const nextRead = plan.work && work && around.heartbeats.requeueAfter(work);
+    // It has to count as a change, or a driver may skip the plan.
+    if (nextRead !== undefined) around.enqueue(pool, nextRead);
     const delay = Math.min(asked ?? Infinity, faulty.nextRetry(skipped), skipped.length > 0 ? closingMilliseconds : Infinity);
     return delay === Infinity ? undefined : { againAfterMilliseconds: delay };
   };

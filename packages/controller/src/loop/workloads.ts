@@ -4,6 +4,7 @@ import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject, NodeObjects } from '@gardener-inplace/state-machine';
 import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
+import { slicesOn } from './optional-caches.js';
 
 /**
  * What a plan for these nodes reads, and the UIDs of the workloads that it follows.
@@ -13,7 +14,8 @@ import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-cach
 export function workloadsAround(caches: ClusterCaches, nodeNames: ReadonlySet<string>, evicted: readonly string[] | undefined) {
   const own = [...nodeNames].flatMap((name) => podsOn(caches, name));
   const workloads = new Set(evicted === undefined ? [] : [...evicted, ...own.flatMap(workloadsOf)]);
-  return { ...objectsOf(caches, nodeNames, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod)), workloads };
+  const objects = objectsOf(caches, nodeNames, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod));
+  return { ...objects, resourceSlices: slicesOn(caches.slices, nodeNames), workloads };
 }
 
 /** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan, so it is avoided. */

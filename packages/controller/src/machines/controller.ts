@@ -96,7 +96,6 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
     clock,
     readPod: createPlanPodReader(kubernetesVersion),
     concurrency: options.concurrency ?? 4,
-    onVolumesRefused: (error) => log.warn({ err: error }, 'Cannot list PersistentVolumes; pods that are tied to a node are not noticed'),
   });
   const caches = createCaches(loop, control, namespace);
   const guard = createRivalGuard(control, namespace, clock);

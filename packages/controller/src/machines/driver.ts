@@ -122,7 +122,9 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
         options.onDecision?.(key, decision);
       },
     });
+    const isRunning = poolRecordOf(snapshot.deployments)?.progress !== undefined || decisions.some(({ kind }) => kind === 'select');
     return {
+      work: { nodes: snapshot.nodes.map(nameOf), isRunning },
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
       view: key === orphanedSetsKey ? undefined : () => viewOf(snapshot, statusOfPool(complete, policy, now), decisions),
       calls: () => (isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now)),

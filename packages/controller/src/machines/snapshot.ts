@@ -14,7 +14,7 @@ import {
   recordedNodes,
 } from '@gardener-inplace/state-machine';
 import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
-import { volumesOn } from '../loop/volume-cache.js';
+import { slicesOn, volumesOn } from '../loop/optional-caches.js';
 import { unplacedPods } from '../loop/workloads.js';
 import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
 
@@ -67,6 +67,7 @@ export function snapshotOf(
     otherPods: [...new Set([...siblings, ...elsewhere.flatMap(podsOf), ...unplacedPods(caches, guarding)])],
     budgets: caches.budgets.list(),
     volumes: volumesOn(caches.volumes, nodes),
+    resourceSlices: slicesOn(caches.slices, names),
     awayElsewhere,
     ...peers,
     ...(guarding.length > 0 && { otherNodes: caches.nodes.list().filter(({ metadata }) => !names.has(metadata.name ?? '')) }),

@@ -13,6 +13,7 @@ import {
   controlAccess,
   disruptionAccess,
   eventAccess,
+  nodeLeaseAccess,
   shootInfoAccess,
   targetAccess,
   workloadAccess,
@@ -93,6 +94,7 @@ export function controllerManifests(options: ControllerManifestOptions): Control
   const nodeAccess = (subject: AccessManifestOptions['subject']): readonly Manifest[] => [
     ...accessManifests({ program, bindingName, subject, rules: [...targetAccess, ...disruptionAccess] }),
     ...accessManifests({ program, name: `${bindingName}:workloads`, subject, rules: config.policy?.waitForPods ? workloadAccess : [] }),
+    ...accessManifests({ program, name: `${bindingName}:node-leases`, subject, ...nodeLeaseAccess }),
     // Events about nodes go to `default`, because nodes have no namespace.
     ...(namespace === 'default' && target === undefined
       ? []

@@ -144,9 +144,9 @@ function manualPool(
     labels: { [marks.pool]: pool },
     lease: conductorLease(pool),
     evictedWorkloads: (lease) => evictedWorkloads({ lease }),
-    async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, evictions, otherNodes, replicas }) {
+    async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, evictions, heartbeats, otherNodes, replicas }) {
       const facts = { isAfterGap, unwritable, answers: dryRun === undefined ? answers : undefined, replicas: await replicas(objects) };
-      const snapshot = { ...objects, pool, ...facts, otherNodes: otherNodes(), isStagingDenied: unused.wasDenied('stage') };
+      const snapshot = { ...objects, pool, ...facts, heartbeats, otherNodes: otherNodes(), isStagingDenied: unused.wasDenied('stage') };
       const mayDrain = await unused.mayDrain(evictions, objects.pods);
       const found = planConductor({ ...snapshot, evictions: mayDrain ? evictions : undefined }, policy, now);
       const forPolicy = isFirst ? runningPolicyWrites(snapshot, found, policy) : [];

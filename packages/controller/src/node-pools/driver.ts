@@ -3,6 +3,7 @@ import { type Node, resources } from '@gardener-inplace/api';
 import { systemClock } from '@gardener-inplace/kube-runtime';
 import type { ConductorPlan } from '@gardener-inplace/state-machine';
 import { type Driver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
+import { workOf } from '../loop/events.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createNodePoolReader, type NodePoolObjects, type NodePoolSource } from './reader.js';
@@ -78,6 +79,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
     const given = { ...facts(), replicas, isFirst: lastApplied === undefined, isAfterGap, otherNodes: reader.otherNodes };
 
     const planOf = ({ plan, snapshot, steps, requeueAt, ...view }: Planned<P, S>, isLive: boolean): Plan => ({
+      work: workOf(plan.poolStatus),
       view: () => ({
         ...view,
         status: plan.poolStatus,
@@ -106,9 +108,10 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
       (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion === leaseVersion;
 
     if (!isStarted) {
-      await hooks.onStart((await kind.plan(cached, given)).plan);
+      const { plan } = await kind.plan(cached, given);
+      await hooks.onStart(plan);
       isStarted = true;
-      return nothingToDo(0);
+      return { ...nothingToDo(0), work: workOf(plan.poolStatus) };
     }
     const preview = isAfterGap ? undefined : await kind.plan(cached, given);
     if (preview?.steps.length === 0 && !isFinal(preview.plan)) return planOf(preview, false);

@@ -94,12 +94,12 @@ function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, Node
     policy,
     settings,
     followsLeavers: true,
-    async plan({ lease, ...objects }, { now, unwritable, evictions, answers, otherNodes, replicas }) {
+    async plan({ lease, ...objects }, { now, unwritable, evictions, answers, heartbeats, otherNodes, replicas }) {
       const matched = objects.nodes.filter((node) => hasLabels(node, labels));
       const nodes = matched.filter((node) => !isGardeners(node));
       const others = new Map([...otherNodes(), ...objects.nodes].map((node) => [nameOf(node), node]));
       const stored = { record: annotationOf(lease, recordAnnotation), pods: objects.pods };
-      const facts = { unwritable, evictions, answers, replicas: await replicas(stored) };
+      const facts = { unwritable, evictions, answers, heartbeats, replicas: await replicas(stored) };
       const snapshot = { ...objects, ...stored, ...settings(), ...facts, nodes, otherNodes: [...others.values()] };
       const { target } = snapshot;
       const refusals: Refusals = new Map();

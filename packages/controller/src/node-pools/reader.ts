@@ -1,7 +1,7 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
-import { controllerOf, isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
+import { controllerOf, controlPlaneLabels, isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
-import type { CheckedObject, NodeObjects, PoolPolicy } from '@gardener-inplace/state-machine';
+import type { CheckedObject, NodeObjects, NodesSnapshot, PoolPolicy } from '@gardener-inplace/state-machine';
 import { readNode } from '../loop/cached-objects.js';
 import { type ClusterCaches, isTaken, nodeNameOf, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import type { Driver } from '../loop/driver.js';
@@ -31,7 +31,7 @@ interface Polled {
 }
 
 /** The pool's nodes, those of other pools that are being updated or share the control plane, and what their drains depend on. */
-export type NodePoolObjects = Required<NodeObjects> & Polled;
+export type NodePoolObjects = Required<NodeObjects> & Pick<NodesSnapshot, 'resourceSlices'> & Polled;
 
 /** Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the cluster. */
 export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'> {
@@ -55,7 +55,7 @@ export function createNodePoolReader({ target, caches }: Loop, source: NodePoolS
   const isMember = (node: KubeObject): boolean => hasLabels(node, source.labels);
   let interest = noInterest;
 
-  function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Required<NodeObjects> {
+  function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Omit<NodePoolObjects, keyof Polled> {
     const names = new Set(nodes.map(nameOf));
     const { workloads, ...objects } = workloadsAround(caches, names, policy.waitForPods ? source.evictedWorkloads(lease) : undefined);
     interest = { nodes: names, namespaces: new Set(objects.pods.map(namespaceOf)), workloads };
@@ -80,7 +80,8 @@ export function createNodePoolReader({ target, caches }: Loop, source: NodePoolS
       const members = await list(labels.map((label) => label.join('=')).join(), signal);
       // Other pools matter only because their drains use the same disruption budgets, and for their control plane nodes.
       const selected = cached.budgets.length === 0 ? [] : await list(marks.selected, signal);
-      const controlPlane = members.some(isControlPlaneNode) ? await list(marks.controlPlane, signal) : [];
+      const roles = members.some(isControlPlaneNode) ? controlPlaneLabels : [];
+      const controlPlane = (await Promise.all(roles.map((label) => list(label, signal)))).flat();
       const names = new Set(members.map(nameOf));
       const missing = source.followsLeavers ? cached.nodes.filter((node) => isMember(node) && !names.has(nameOf(node))) : [];
       const left = await Promise.all(missing.map((node) => find<Node>(target, resources.nodes, { name: nameOf(node) }, signal)));

@@ -119,7 +119,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     calling: { allowCommands, describeTarget, onAnswer },
     // The outage decides when to give up.
     syncTimeoutMilliseconds: Infinity,
-    onVolumesRefused: () => onWarning('may not list PersistentVolumes, so pods that are tied to their node are not noticed'),
+    onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
     onReconciled: () => void (lastPass = clock.monotonic()),
   });
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
