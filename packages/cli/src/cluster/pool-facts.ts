@@ -93,7 +93,8 @@ export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
     configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
   };
-  const completed = led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, replicas } }));
+  const slices = objects.resourceSlices && { resourceSlices: objects.resourceSlices };
+  const completed = led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, ...slices, replicas } }));
   return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines: completed });
 }
 

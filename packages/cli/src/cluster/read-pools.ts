@@ -9,9 +9,9 @@ import {
   type PodDisruptionBudget,
   resources,
 } from '@gardener-inplace/api';
-import { nameOf } from '@gardener-inplace/api/helpers';
+import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { readNeededPods } from '@gardener-inplace/state-machine';
+import { decodeNode, readConductorRecord, readNeededPods, readRecord } from '@gardener-inplace/state-machine';
 import { type ClusterObjects, hasClaims, type LoadedPools, type NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { poolsByKind } from '../pools/kinds/kinds.js';
@@ -117,9 +117,18 @@ async function load(
   };
   const pods = await mayFail(readPods());
   const volumes = hasClaims(pods ?? []) ? await source.volumes() : [];
-  const objects: ClusterObjects = { ...known, volumes, ...(pods && { pods }), ...(budgets && { budgets }) };
+  const resourceSlices = needed !== 'none' && isRolling(known) ? await ifVisible(list(target, resources.resourceSlices)) : undefined;
+  const objects: ClusterObjects = { ...known, volumes, resourceSlices, ...(pods && { pods }), ...(budgets && { budgets }) };
   return withFacts(cluster, objects, poolsByKind(objects, deployments !== undefined), needed);
 }
+
+/** The last nodes of a rollout are judged after they have lost their marks, so the records count too. */
+const isRolling = ({ nodes, deployments, inPlacePools = [], leases = [] }: ClusterObjects): boolean =>
+  nodes.some((node) => decodeNode(node).phase !== 'Idle') ||
+  deployments.some((deployment) => readRecord(deployment)?.progress !== undefined) ||
+  inPlacePools.some((pool) => findCondition(pool, 'Complete')?.status === 'False') ||
+  leases.some(({ metadata }) => metadata?.annotations?.['inplace.gardener.cloud/nodes-updating'] !== undefined) ||
+  leases.map(readConductorRecord).some((read) => read.ok && read.value !== undefined && read.value.endedAt === undefined);
 
 /** `runNodeRollout` leaves Gardener's nodes alone, so a Shoot's cluster is spared the request. */
 const leasesBeside = async (cluster: Cluster, list: Lister, nodes: readonly Node[]) =>

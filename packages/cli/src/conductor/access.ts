@@ -10,11 +10,15 @@ export const clusterRules: readonly AccessRule[] = [
   { apiGroups: ['policy'], resources: ['poddisruptionbudgets'], verbs: ['list', 'watch'] },
 ];
 
-/** The manifests grant these too. Without them, `roll` does not notice pods that are tied to their node, and only selects nodes. */
+/** The manifests grant these too. Without them, `roll` does not notice local volumes or lost DRA devices, and only selects nodes. */
 export const optionalRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['persistentvolumes'], verbs: ['list', 'watch'] },
+  { apiGroups: ['resource.k8s.io'], resources: ['resourceslices'], verbs: ['list', 'watch'] },
   { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] },
 ];
+
+/** Optional, in kube-node-lease: to see which kubelets are alive. */
+export const nodeLeaseRules: readonly AccessRule[] = [{ apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['list'] }];
 
 /** Optional, for `waitForPods`: to tell a scale-down from pods that are not created. */
 export const workloadRules: readonly AccessRule[] = [{ apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] }];

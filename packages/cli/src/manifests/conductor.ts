@@ -3,7 +3,7 @@ import { accessManifests, configTypes, defineConfig, type Manifest, programManif
 import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import type { Call } from '../command-line/command.js';
-import { clusterRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
+import { clusterRules, nodeLeaseRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
@@ -85,6 +85,7 @@ function poolManifests(pool: string, policy: PoolPolicy, { image, namespace, mem
       subject,
     }),
     ...accessManifests({ program: name, namespace: 'default', rules: eventAccess, subject }),
+    ...accessManifests({ program: name, namespace: 'kube-node-lease', rules: nodeLeaseRules, subject }),
     ...callSecretAccess(policy).flatMap((access) => accessManifests({ program: name, name: `${name}:calls`, subject, ...access })),
     // The conductor may be evicted at any moment, also from a node that it has selected.
     ...program.filter(({ kind }) => kind !== 'PodDisruptionBudget'),

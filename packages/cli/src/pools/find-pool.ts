@@ -38,6 +38,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly leaders?: ReadonlyMap<string, Leader | undefined>;
   /** By pool. */
   readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
+  /** Read only while a rollout is running. */
+  readonly resourceSlices?: readonly object[] | undefined;
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
 }
@@ -50,11 +52,12 @@ export const hasClaims = (pods: readonly Pod[]): boolean =>
 
 /** What a conductor of the pool reads besides nodes, pods and budgets. */
 export function conductorFacts(
-  { leases = [], shootInfo, replicas }: ClusterObjects,
+  { leases = [], shootInfo, replicas, resourceSlices }: ClusterObjects,
   pool: string,
-): Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas'> {
+): Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas' | 'resourceSlices'> {
   const { namespace, name } = conductorLease(pool);
-  return { lease: leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name), shootInfo, replicas };
+  const lease = leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name);
+  return { lease, shootInfo, replicas, resourceSlices };
 }
 
 /** The pools that a user can see, in the order of reports and forecasts. */

@@ -18,7 +18,17 @@ const countLists = (): Readonly<Record<string, number>> => {
   return lists;
 };
 
-const one = { inplacepools: 1, leases: 1, machinedeployments: 1, machinesets: 1, machines: 1, nodes: 1, pods: 1, poddisruptionbudgets: 1 };
+const one = {
+  inplacepools: 1,
+  leases: 1,
+  machinedeployments: 1,
+  machinesets: 1,
+  machines: 1,
+  nodes: 1,
+  pods: 1,
+  poddisruptionbudgets: 1,
+  resourceslices: 1,
+};
 
 describe('§10.6 a cluster with more objects than a page has', () => {
   beforeEach(() => {

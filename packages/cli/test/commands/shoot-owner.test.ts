@@ -192,6 +192,21 @@ describe('with nodes alone', () => {
     expect(await shoot.inplace(command)).toMatchObject({ code: 0, stderr: expect.stringContaining('local volumes were not checked') });
   });
 
+  it.each([['status'], ['explain', 'gpu-3']])(
+    '%s reads ResourceSlices only during a rollout, and does without them',
+    async (...command) => {
+      let reads = 0;
+      shoot.cluster.onRequest(({ resource }) => void (reads += Number(resource === 'resourceslices')));
+      const outcome = await shoot.inplace(...command);
+      refuse('resourceslices', 404);
+      expect([await shoot.inplace(...command), reads]).toEqual([outcome, 2]);
+      for (const { metadata } of shoot.cluster.store.list(resources.nodes))
+        shoot.cluster.store.put(resources.nodes, node(metadata?.name ?? '', {}, 'UpdateSuccessful'));
+      await shoot.inplace(...command);
+      expect(reads).toBe(2);
+    },
+  );
+
   it('5,000 nodes fit a small terminal, failures first', async () => {
     const items = Array.from({ length: 5000 }, (_, index) => node(`gpu-${index}`, index === 4999 ? failed : index < 2500 ? {} : candidate));
     let text = '';

@@ -24,11 +24,13 @@ it('grants one Lease and one ConfigMap by name, and creates nothing but Events a
     'list watch pods',
     'list watch poddisruptionbudgets',
     'list watch persistentvolumes',
+    'list watch resourceslices',
     'create pods/eviction',
     'get patch leases inplace-conductor-gpu',
     'get configmaps shoot-info',
     'create patch events',
     'create patch events',
+    'list leases',
   ]);
   expect(items.flatMap(({ data }) => data ?? [])).toEqual([{ 'config.yaml': 'maxUnavailable: 1\nwindow: shoot\n' }]);
 });

@@ -68,12 +68,12 @@ type Snapshot = ReturnType<typeof snapshotOf>;
 
 /** What the controller would plan with. A policy that is not empty replaces the pool's own. */
 function snapshotOf(stored: InPlacePool, objects: ClusterObjects, policy: PoolPolicy = {}) {
-  const { inPlacePools = [], nodes, pods = [], budgets = [], volumes, replicas, serverVersion } = objects;
+  const { inPlacePools = [], nodes, pods = [], budgets = [], volumes, replicas, resourceSlices, serverVersion } = objects;
   const pool = ifGiven(policy) ? { ...stored, spec: { ...stored.spec, policy: { ...policy } } } : stored;
   const pools = inPlacePools.map((each) => (each === stored ? pool : each));
   const review = reviewInPlacePool(pool, { pools, nodes, serverVersion });
   const errors = review.errors.length > 0 || pool !== stored ? review.errors : errorsInStatus(pool);
-  return { pool, pools, nodes, pods, budgets, volumes, replicas, review: { ...review, errors } };
+  return { pool, pools, nodes, pods, budgets, volumes, replicas, resourceSlices, review: { ...review, errors } };
 }
 
 /** Only the controller knows its namespace, and so which Secrets the checks and hooks may name. */

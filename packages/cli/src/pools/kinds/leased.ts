@@ -33,9 +33,10 @@ export interface LeasedSource extends LeasedPool {
 
 export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
   const { namespace, name, target, record, setAside, options } = source;
-  const { pods = [], budgets = [], volumes, replicas, shootInfo } = objects;
+  const { pods = [], budgets = [], volumes, replicas, shootInfo, resourceSlices } = objects;
   const nodes = source.nodes as readonly Node[];
-  const snapshot = { nodes, otherNodes: objects.nodes, pods, budgets, volumes, replicas, shootInfo, target, record, setAside };
+  const stored = { target, record, setAside };
+  const snapshot = { nodes, otherNodes: objects.nodes, pods, budgets, volumes, replicas, shootInfo, resourceSlices, ...stored };
   const planWith = (policy: PoolPolicy, now: string) => planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
   // What the nodes alone show is read as in a pool of Gardener's.
   const labelled = nodes.map((node) => ({

@@ -27,7 +27,7 @@ import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
 
 /** Options of `explainNodePool`. */
-export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas'>> {
+export interface ExplainNodePoolOptions extends Partial<Pick<ConductorSnapshot, 'lease' | 'shootInfo' | 'replicas' | 'resourceSlices'>> {
   /** The current time. */
   readonly now: string | Date;
   /** Default: the policy that a conductor recorded in the Lease, if any. */
@@ -74,10 +74,10 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const stored = readConductorRecord(options.lease);
   const record = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   const policy = { ...(record && { maxUnavailable: record.maxUnavailable }), ...(options.policy ?? record?.policy) };
-  const { lease, shootInfo, replicas } = options;
+  const { lease, shootInfo, replicas, resourceSlices } = options;
   // Without a request no conductor may be running, and then a node waits for its selection.
   const stages = members.some(({ node }) => isAsked(node));
-  const snapshot = { ...cluster, otherNodes: [], pool: pool.name, lease, shootInfo, replicas };
+  const snapshot = { ...cluster, otherNodes: [], pool: pool.name, lease, shootInfo, replicas, resourceSlices };
   const isPlanned = pool.isRolling || record !== undefined || !stored.ok;
   const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, { stages });
   const plan = isPlanned ? found : undefined;
