@@ -134,8 +134,8 @@ export const commands: readonly Command[] = [
   {
     name: 'release',
     positionals: 'NODE…',
-    summary: 'end the hold on nodes',
-    flags: [...cluster, 'dry-run', 'exit-code'],
+    summary: 'end the hold on nodes, or return failed nodes without a pool to service',
+    flags: [...cluster, 'failed', 'dry-run', 'exit-code'],
     example: 'kubectl inplace release gpu-3',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },
     load: () => import('./commands/hold.js'),

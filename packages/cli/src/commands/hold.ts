@@ -1,7 +1,7 @@
-import { type Node, resources, timeOf } from '@gardener-inplace/api';
-import { readDuration } from '@gardener-inplace/api/helpers';
+import { type InPlacePool, type Node, resources, timeOf } from '@gardener-inplace/api';
+import { nameOf, readDuration, selectsNode } from '@gardener-inplace/api/helpers';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
-import { decodeNode, type Hold, holdPatch } from '@gardener-inplace/state-machine';
+import { decodeNode, type Hold, holdPatch, planOrphanedNodes } from '@gardener-inplace/state-machine';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
@@ -19,6 +19,7 @@ const latestEnd = Date.parse('9999-12-31T23:59:59Z');
 /** `hold` and `release`. Every node is looked up before the first one is changed. */
 export async function execute(call: Call): Promise<number> {
   const [names, dryRun] = [nodeNames(call), dryRunOf(call)];
+  if (call.flags.failed) return withCluster(call, (cluster) => releaseFailed(call, cluster, names));
   const hold = call.command === 'hold' ? requestedHold(call) : undefined;
   const body = holdPatch(hold);
   const result = hold === undefined ? 'released' : `held until ${hold.until ?? 'it is released'}`;
@@ -38,6 +39,36 @@ export async function execute(call: Call): Promise<number> {
     }
     return exitCodeFor(call, nodes.some(differs));
   });
+}
+
+/** Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that its update is finished. */
+async function releaseFailed(call: Call, cluster: Cluster, names: readonly string[]): Promise<number> {
+  const [{ target, options }, dryRun] = [cluster, dryRunOf(call)];
+  const { items: pools } = await listAll<InPlacePool>(target, resources.inPlacePools, options).catch((error: unknown) =>
+    isKubeError(error, 'NotFound') ? { items: [] } : Promise.reject(error as Error),
+  );
+  const writesOf = (node: Node) =>
+    planOrphanedNodes([node], [], nowOf(call), true).flatMap(({ writes }) => writes.filter((each) => 'body' in each));
+  const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
+  for (const node of nodes) {
+    const [pool, { phase }] = [pools.find((each) => selectsNode(each, node)), decodeNode(node)];
+    const refuse = (detail: string, help: string) => new Problem('USAGE', { where: `node/${nameOf(node)}`, detail, help });
+    if (pool !== undefined) throw refuse(`the InPlacePool ${nameOf(pool)} selects the node`, 'retry its update, or set it aside');
+    if (phase !== 'Idle' && writesOf(node).length === 0)
+      throw refuse('its agent is still at work, or the node is not that of an InPlacePool', 'wait for its result, or retry its update');
+  }
+  const taken = nodes.filter((node) => decodeNode(node).phase !== 'Idle');
+  for (const node of nodes) {
+    const name = nameOf(node);
+    // The ready mark goes before the cordon, so this takes several writes.
+    for (let [write] = taken.includes(node) && dryRun !== 'client' ? writesOf(node) : []; write?.verb === 'patch';) {
+      const sent = { ...options, subresource: write.subresource, dryRun: dryRun === 'server' };
+      const after = await target.patch<Node>(resources.nodes, { name }, write, sent);
+      [write] = dryRun === 'none' ? writesOf(after) : [];
+    }
+    writeLine(call.stdout, `node/${name} ${taken.includes(node) ? `released${dryRunSuffix(dryRun)}` : 'unchanged'}`);
+  }
+  return exitCodeFor(call, taken.length > 0);
 }
 
 async function getNode({ target, options }: Cluster, name: string): Promise<Node> {

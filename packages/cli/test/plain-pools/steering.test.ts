@@ -69,3 +69,14 @@ it("takes a name that pools of both kinds have for Gardener's", async () => {
   await run('pause inplacepool/workers');
   expect(isPaused('workers')).toBe(true);
 });
+
+it('releases a failed node only once no pool selects it', async () => {
+  expect(await run('release w2 --failed')).toMatchObject({ code: 1, stderr: expect.stringContaining('the InPlacePool workers selects') });
+  landscape.cluster.store.remove(resources.inPlacePools, { name: 'workers' });
+  expect((await run('release w2 --failed --dry-run=server')).stdout).toBe('node/w2 released (server dry run)\n');
+  expect(landscape.node('w2').metadata?.annotations?.[marks.target]).toBeDefined();
+  expect(await run('release w2 --failed')).toEqual({ code: 0, stdout: 'node/w2 released\n', stderr: '' });
+  const { metadata, spec } = landscape.node('w2');
+  expect([metadata?.annotations?.[marks.target], spec?.unschedulable ?? false]).toEqual([undefined, false]);
+  expect(await run('release w2 --failed --exit-code')).toMatchObject({ code: 3, stdout: 'node/w2 unchanged\n' });
+});

@@ -40,9 +40,9 @@ describe.each<[string, (cluster: Cluster) => Cluster]>([
 });
 
 it('a node that is worse stays so through a typo in the selector', () => {
-  const cluster = new Cluster('abc').patch('a', gpus('8')).report('abc', 'outdated').settle().update('a', gpus('0'));
+  const cluster = new Cluster('abc').patch('a', gpus(8)).report('abc', 'outdated').settle().update('a', gpus(0));
   cluster.apply(typo).settle(2).apply(right).settle(1);
-  expect([cluster.away(), cluster.waitsFor('a'), cluster.patch('a', gpus('8')).finish()]).toEqual(['', 'NODE_WORSE', ['b', 'c']]);
+  expect([cluster.away(), cluster.waitsFor('a'), cluster.patch('a', gpus(8)).finish()]).toEqual(['', 'NODE_WORSE', ['b', 'c']]);
 });
 
 it('a failed node that moves to another pool stays failed, and a retry hands it over', () => {

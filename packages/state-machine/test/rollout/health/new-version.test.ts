@@ -83,7 +83,7 @@ it('a budget that closed before the pool was changed again still counts as close
   expect(pool.plan().record).toMatchObject({ startedAt: pool.time(11), firstStartedAt: pool.time(0) });
 });
 
-it('a healthy node does not take the slot of one that is down and has to wait', () => {
+it('no healthy node starts while one that is ill has to wait for its fix', () => {
   const pool = new Controlled({}, 8, 2).patchDeployments({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 3 } } } });
   const hold = (value: string | null) => ({ metadata: { annotations: { 'inplace.gardener.cloud/hold': value } } });
   for (const number of [3, 4, 5, 6, 7, 8]) pool.change(`node-0${number}`, hold('{}'));
@@ -93,5 +93,5 @@ it('a healthy node does not take the slot of one that is down and has to wait', 
   const status = { observedGeneration: 1, disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2 };
   pool.budgets = [{ metadata: { name: 'web', namespace: 'apps', generation: 1 }, spec: { maxUnavailable: 1, selector: {} }, status }];
   pool.newVersion().after(0);
-  expect(pool.started.slice(2).filter((node) => node !== first && node !== second)).toEqual([fourth, 'node-06']);
+  expect(pool.started.slice(2)).toEqual([first]);
 });

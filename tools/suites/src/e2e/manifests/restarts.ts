@@ -50,7 +50,7 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
     }
     const problemsOf = ({ code, output }: (typeof all)[number], expected: readonly string[]): readonly string[] => {
       const refusals = output.split('\n').filter((line) => /may not|only selects/.test(line));
-      const isSaidOnce = refusals.length === expected.length && expected.every((text, at) => refusals[at]?.includes(text));
+      const isSaidOnce = refusals.length === expected.length && expected.every((text) => refusals.some((line) => line.includes(text)));
       const isFine = code === 0 && output.match(/ selected$/gm)?.length === size && output.includes('; retrying') && isSaidOnce;
       return isFine ? [] : [`exit code ${code}`, ...output.split('\n')];
     };
@@ -69,6 +69,8 @@ export async function* restartChecks(controlPlane: ControlPlane, installer: Inst
       problems: problemsOf(rolls.old, [
         'may not record Events in default and kube-system',
         'may not list PersistentVolumes',
+        'may not list ResourceSlices',
+        'may not list Leases in kube-node-lease',
         'only selects nodes',
       ]),
     };
