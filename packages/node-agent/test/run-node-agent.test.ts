@@ -104,6 +104,7 @@ describe('a config that needs an empty node', () => {
     memory.setNode((node) => ({
       ...node,
       metadata: { ...node?.metadata, labels: { ...node?.metadata?.labels, [marks.readyForUpdate]: '' } },
+      spec: { unschedulable: true },
     }));
     await runUntilIdle(memory);
     expect(labelsOf(memory)[marks.updateSuccessful]).toBe('true');

@@ -3,9 +3,10 @@ import { readiness, type Readiness, type StagingReport } from '@gardener-inplace
 import { scheduleChange } from '../decide/delay.js';
 import { decideNext, mustFinish, type Next } from '../decide/next.js';
 import { damagedState, writeJournal } from '../journal/journal-file.js';
-import type { Journal, Order, Run } from '../journal/journal.js';
+import type { Journal, Run } from '../journal/journal.js';
 import { readConfigFile, usable } from '../journal/last-applied.js';
 import { monotonic } from '../monotonic.js';
+import { orderOf, precondition } from '../orders.js';
 import { paths } from '../paths.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';
@@ -15,7 +16,7 @@ import { nextStaging } from '../staging/stage.js';
 import { readStaged, stopStageCommand } from '../staging/store.js';
 import { otherKubelet } from '../steps/await-node-status.js';
 import { unchangedJobs } from '../steps/command-units.js';
-import { appliedPatch, heldBackPatch } from '../steps/node-patch.js';
+import { heldBackPatch, withApplied } from '../steps/node-patch.js';
 import type { RunChange, StepContext } from '../steps/step.js';
 import { slowJobs } from '../steps/unit-jobs.js';
 import { abandon, forgetUnstarted, keepFirstConfig } from './abandon.js';
@@ -115,11 +116,11 @@ async function start(
   order: Readiness | undefined,
   { ports, settings }: Agent,
 ): Promise<void> {
-  const { checksum } = seen;
+  const { checksum, node } = seen;
   const text = await textToApply(seen, ports);
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
-  const ordered = order === undefined ? {} : { order: orderOf(order, checksum, await ports.host.bootID(), started) };
+  const ordered = order && node && { order: orderOf(node, started, { checksum, bootID: await ports.host.bootID() }) };
   // Clear the reason that held back an earlier config. An ordered run clears it when it records its attempt.
   if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');
@@ -140,12 +141,6 @@ async function start(
   };
   await writeJournal(ports.files, { ...journal, run });
 }
-
-const orderOf = ({ claim, vocabulary, target }: Readiness, checksum: string, bootID: string, started: number): Order => ({
-  claim: claim ?? '',
-  vocabulary,
-  attempt: { ...(target === undefined ? {} : { target }), checksum, bootID, started: new Date(started).toISOString() },
-});
 
 async function continueRun(journal: Journal, { ports, settings, signal, memory = {} }: Agent): Promise<Reconciliation> {
   const config = await inProgressConfig(ports);
@@ -209,7 +204,7 @@ function otherKubeletOf({ node, config }: Observation): readonly string[] {
 /** Returns whether the Node was patched. */
 async function reportApplied({ node, checksum, config }: Observation, { api }: Ports): Promise<boolean> {
   if (node === undefined || checksum === undefined || config === undefined || isBadConfig(config)) return false;
-  return (await api.patchNode(appliedPatch(node, checksum, config))) !== undefined;
+  return (await api.patchNode(withApplied(precondition(node), checksum, config))) !== undefined;
 }
 
 /** Records that the ready mark was removed, so that the next mark counts as a new order even if it is set while the agent is down. */

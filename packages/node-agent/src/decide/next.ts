@@ -2,6 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { readMarks, readiness, type Readiness } from '@gardener-inplace/state-machine';
 import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool';
 import type { Journal, Run } from '../journal/journal.js';
+import { mayStart } from '../orders.js';
 import { emptyPlan, type Plan, type PlanProblem } from '../plan/plan.js';
 
 /** What `decideNext` decides from: the journal, the desired config and the Node. */
@@ -39,7 +40,7 @@ export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'n
 export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = false, plan }: Facts): Next {
   const { run } = journal;
   const order = node === undefined ? undefined : readiness(node);
-  const isAsked = isInPlace && node !== undefined && order !== undefined && order.ready && !isAnswered(journal, node, order);
+  const isAsked = isInPlace && node !== undefined && order !== undefined && mayStart(node) && !isAnswered(journal, node, order);
   if (isAsked && run !== undefined && run.checksum === checksum && waitsForMirror(run) && order.result !== 'successful') {
     return { do: 'start', plan: { ...run.plan, flags: { ...noFlags, operatingSystem: isOtherOs } }, order };
   }

@@ -1,9 +1,10 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { type HostReport, hostReportOf, readiness, readMarks, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { type HostReport, hostReportOf, readiness, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
 import { stagingBackoff } from '../decide/staging.js';
+import { claimedAt, mayStart, notesPatch, orderOf } from '../orders.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { PoolJournal, PoolRun } from './journal.js';
-import { changedNotes, notesPatch } from './node-marks.js';
+import { reportNotes } from './node-marks.js';
 import { continueRun, followCommand } from './run.js';
 import { hour, minute, type Work } from './work.js';
 
@@ -35,22 +36,18 @@ const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
   isConfirmed === true ? { do: 'begin', journal } : { do: 'confirm' };
 
 function show(node: Node, report: HostReport | undefined, staging: StagingReport | undefined): PoolAction | undefined {
-  const body = notesPatch(node, changedNotes(node, report, staging));
+  const body = notesPatch(node, reportNotes(node, report, staging));
   return body && { do: 'patch', body };
 }
 
 /** The run that the Node's marks ask for, if any. */
 function orderedRun({ journal, isClaimed, bootID, since, now }: PoolFacts, node: Node, work: Work): PoolRun | undefined {
-  const { ready, result, claim, vocabulary, target, attempt: found } = readiness(node);
-  if (isClaimed !== true || !ready || result !== undefined || claim === undefined || target === undefined) return undefined;
-  // An attempt never predates its claim, even if this clock is behind. Otherwise its end would not use up the ready mark.
-  const claimed = Date.parse(readMarks(node).claim?.since ?? '') || 0;
-  const isLost = found?.target === target && found.ended === undefined && Date.parse(found.started) >= claimed;
-  const attempt = isLost ? found : { target, bootID, started: new Date(Math.max(now, claimed)).toISOString() };
-  const run = { work, order: { claim, vocabulary, attempt }, bootID, since, starts: { prepare: 0, apply: 0 } };
-  if (isLost) return { ...run, step: 'report', failure: lostRun };
-  // Someone has uncordoned the node, so it may have pods again.
-  if (node.spec?.unschedulable !== true) return undefined;
+  const { ready, result, target, attempt } = readiness(node);
+  if (isClaimed !== true || !ready || result !== undefined || target === undefined) return undefined;
+  const run = { work, order: orderOf(node, now, { bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
+  const isLost = attempt?.target === target && attempt.ended === undefined && Date.parse(attempt.started) >= claimedAt(node);
+  if (isLost) return { ...run, order: { ...run.order, attempt }, step: 'report', failure: lostRun };
+  if (!mayStart(node)) return undefined;
   const isLooping = journal.success?.revision === work.revision && journal.success.relapses > 1;
   return { ...run, step: 'record', failure: isLooping ? looping : undefined };
 }

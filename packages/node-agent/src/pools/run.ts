@@ -1,10 +1,11 @@
 import type { Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { attemptPatch, type HostReport, readiness, readMarks, resultPatch } from '@gardener-inplace/state-machine';
+import { type HostReport, readiness } from '@gardener-inplace/state-machine';
+import { endPatch, recordPatch, showsAttempt, withNotes } from '../orders.js';
 import type { CommandResult } from '../ports.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { Command, PoolRun } from './journal.js';
-import { changedNotes, withNotes } from './node-marks.js';
+import { reportNotes } from './node-marks.js';
 import { describeEnd } from './work.js';
 
 /** How often a run starts a command that keeps being interrupted. */
@@ -47,14 +48,10 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   return isDue ? { do: 'reboot' } : wait(timeouts.poll);
 }
 
-const showsAttempt = (node: Node, { order }: PoolRun): boolean => readiness(node).attempt?.started === order.attempt.started;
-
-/** The Node says that the update runs before anything changes. An order that was withdrawn first leaves no trace. */
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
-  if (showsAttempt(node, run)) return goTo(facts, run, run.failure === undefined ? 'ask' : 'report');
-  const { ready, claim, result } = readiness(node);
-  if (!ready || claim !== run.order.claim || result !== undefined) return save({ ...facts.journal, run: undefined });
-  return { do: 'patch', body: attemptPatch(node, run.order.attempt) };
+  if (showsAttempt(node, run.order)) return goTo(facts, run, run.failure === undefined ? 'ask' : 'report');
+  const body = readiness(node).result === undefined ? recordPatch(node, run.order) : undefined;
+  return body === undefined ? save({ ...facts.journal, run: undefined }) : { do: 'patch', body };
 }
 
 /** A host that is booting, or whose services have just restarted, gets a while to give the right answer. */
@@ -125,20 +122,12 @@ export function followCommand(facts: PoolFacts, { name, work, bootID, since }: C
   return goTo(ended, run, hasBooted && name === 'apply' ? 'resume' : name);
 }
 
-/** Result, end of the attempt and the host's report go in one patch. */
+/** A success comes with the host's report. */
 function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const { order, report, failure } = run;
-  const { claim, attempt: shown } = readMarks(node);
-  const isShown = showsAttempt(node, run);
-  const isClaimed = claim !== undefined && `${claim.target}@${claim.since}` === order.claim;
-  if (isShown ? shown?.ended !== undefined : !isClaimed) return finish(facts, run);
-  const attempt = { ...order.attempt, ended: new Date(Math.max(facts.now, Date.parse(order.attempt.started) + 1)).toISOString() };
-  // The node was given back or claimed anew. A result would stay behind, or count for an update that has not run.
-  if (!isClaimed) return { do: 'patch', body: attemptPatch(node, attempt) };
-  if (failure !== undefined)
-    return { do: 'patch', body: resultPatch(node, order.vocabulary, { result: 'failed', attempt, message: failure }) };
-  const body = resultPatch(node, order.vocabulary, { result: 'successful', attempt });
-  return { do: 'patch', body: withNotes(body, changedNotes(node, report, undefined)) };
+  const notes = failure === undefined ? reportNotes(node, report) : {};
+  const body = endPatch(node, order, facts.now, failure, (result) => withNotes(result, notes));
+  return body === undefined ? finish(facts, run) : { do: 'patch', body };
 }
 
 /** A failure ends a series of relapses, so that a retry runs. */

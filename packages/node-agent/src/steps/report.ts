@@ -1,9 +1,8 @@
-import { inPlaceSpecOf } from '@gardener-inplace/api';
-import { type Outcome, resultPatch } from '@gardener-inplace/state-machine';
-import type { Order, Run } from '../journal/journal.js';
+import { inPlaceSpecOf, marks } from '@gardener-inplace/api';
+import { endPatch, withNotes } from '../orders.js';
 import { untilHealthy } from './await-kubelet.js';
 import { untilNodeShows } from './await-node-status.js';
-import { withApplied, withFailedOsVersion } from './node-patch.js';
+import { withApplied } from './node-patch.js';
 import { done, recordFailure, type Step, type StepContext, type StepOutcome } from './step.js';
 import type { StepName } from './step-name.js';
 
@@ -19,18 +18,19 @@ export const report: Step = {
       if (seen.is === 'failed') await recordFailure(seen.failure, context);
     }
     const node = await ports.api.getNode();
-    const { order } = run();
+    const { order, failure, checksum } = run();
     if (node === undefined || order === undefined) return { is: 'pending' };
-    const outcome = outcomeOf(run(), order, new Date(ports.clock.now()).toISOString());
-    const body = resultPatch(node, order.vocabulary, outcome);
-    const patch = outcome.result === 'successful' ? withApplied(body, run().checksum, config) : failurePatch(body, context);
-    return (await ports.api.patchNode(patch)) === undefined ? { is: 'pending' } : done;
+    const extend = (body: object): object => (failure === undefined ? withApplied(body, checksum, config) : failurePatch(body, context));
+    const patch = endPatch(node, order, ports.clock.now(), failure && `${failure.code}: ${failure.detail}`, extend);
+    return patch !== undefined && (await ports.api.patchNode(patch)) === undefined ? { is: 'pending' } : done;
   },
 };
 
+/** gardener-node-agent takes a failed node as permission to update. The annotation keeps it from running the command again. */
 function failurePatch(body: object, { run, config }: StepContext): object {
   const version = inPlaceSpecOf(config).value?.operatingSystemVersion;
-  return version && run().osUpdate !== undefined && run().order?.vocabulary === 'shipped' ? withFailedOsVersion(body, version) : body;
+  const hasRun = run().osUpdate !== undefined && run().order?.vocabulary === 'shipped';
+  return version && hasRun ? withNotes(body, { [marks.updatingOsVersion]: version }) : body;
 }
 
 /** A kubelet that came up before may have fallen since, while pods were restarted. */
@@ -42,9 +42,3 @@ async function lastLook(context: StepContext): Promise<StepOutcome> {
 }
 
 const awaited: readonly StepName[] = ['await-kubelet', 'await-kubelet-after-boot', 'rebootstrap-kubelet'];
-
-function outcomeOf({ failure }: Run, { attempt }: Order, now: string): Outcome {
-  const ended = { ...attempt, ended: now };
-  if (failure === undefined) return { result: 'successful', attempt: ended };
-  return { result: 'failed', attempt: ended, message: `${failure.code}: ${failure.detail}` };
-}

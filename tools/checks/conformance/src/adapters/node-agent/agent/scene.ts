@@ -35,6 +35,8 @@ const secretName = 'osc';
 
 export const nodeOf = ({ labels = {}, annotations = {}, conditions = [] }: NodeFields, name = 'node'): Node => ({
   metadata: { name, labels: { ...labels, [marks.nodeAgentSecretName]: secretName }, annotations },
+  // Upstream's cases leave out the cordon that comes with every drain.
+  spec: { unschedulable: true },
   status: { conditions },
 });
 
