@@ -119,6 +119,8 @@ export interface NodeApi {
   /** JSON merge patch. `undefined` when its resourceVersion was stale: read again and decide again. */
   patchNode(body: object): Promise<Node | undefined>;
   getSecret(name: string): Promise<Secret | undefined>;
+  /** `spec.renewTime` of the kubelet's Lease; `undefined` if there is none, or the agent may not read it. */
+  getLeaseRenewal?(): Promise<string | undefined>;
   /** Every pod bound to this node. */
   listPods(): Promise<readonly Pod[]>;
   /** Deletes the pod with that UID. Succeeds if it is already gone. */

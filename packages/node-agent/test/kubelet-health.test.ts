@@ -68,6 +68,18 @@ describe('a kubelet', () => {
   });
 });
 
+it.each([
+  [true, ['successful', undefined]],
+  [false, ['failed', 'KUBELET_UNHEALTHY']],
+])('an update that leaves the kubelet alone still asks it (healthy: %s)', async (healthy, answer) => {
+  let isOrdered = false;
+  const memory = await settledNode(config(), { kubelet: () => ({ healthy: healthy || !isOrdered, detail: 'no answer' }) });
+  isOrdered = true;
+  makeReady(memory);
+  await runUntilIdle(memory);
+  expect(answerOf(memory)).toEqual(answer);
+});
+
 describe.each(['await-kubelet-after-boot', 'record-applied', 'restart-pods'])('after another boot that follows %s', (step) => {
   it.each([
     ['stays up', 0, ['successful', undefined]],

@@ -61,6 +61,10 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
         .patch<Node>(resources.nodes, { name: await knownName() }, { type: 'merge', body }, { signal: stop })
         .catch(whenReason('Conflict')),
     getSecret,
+    getLeaseRenewal: async () => {
+      const lease = client.get<Lease>(resources.leases, { namespace: 'kube-node-lease', name: nodeName }, { signal: stop });
+      return (await lease.catch(whenReason('NotFound', 'Forbidden')))?.spec?.renewTime;
+    },
     listPods: async () =>
       (await listAll<Pod>(client, resources.pods, { fieldSelector: `spec.nodeName=${await knownName()}`, signal: stop })).items,
     deletePod: async ({ namespace: podNamespace, name, uid }) => {
@@ -88,6 +92,8 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     watchedSecret: (name) => watchedSecrets.get(name),
   };
 }
+
+type Lease = KubeObject & { readonly spec?: { readonly renewTime?: string } };
 
 const byName = (name: string) => ({ fieldSelector: `metadata.name=${name}` });
 

@@ -64,7 +64,7 @@ export const defaultHealth = { heartbeat: true, units: true, supervision: true, 
 
 const poolModeKeys = [
   ...['inPlacePools', 'nodeName', 'kubeconfig', 'server', 'commandPrefix', 'logLevel', 'probePort', 'root', 'systemctl', 'bootIdPath'],
-  ...['timeouts', 'timeouts.reboot', 'timeouts.poll'],
+  ...['timeouts', 'timeouts.reboot', 'timeouts.poll', 'timeouts.kubeletHealth', 'kubeletHealthURL'],
 ];
 
 /** With `inPlacePools`, the keys that concern an OperatingSystemConfig would be ignored, so they are refused. */

@@ -56,11 +56,14 @@ export async function obeyPools(program: RunningProgram, restart: () => void): P
   ]);
 }
 
-function poolPorts({ config: { root, systemctl = ['systemctl'], commandPrefix = [] }, client, ports, signal }: RunningProgram): PoolPorts {
+function poolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts {
+  const { root, systemctl = ['systemctl'], commandPrefix = [], kubeletHealthURL } = config;
   const state = dirname(paths.journal);
   const files = { ...paths, commandOutput: `${state}/up-to-date.log`, commandTrace: `${state}/start-of-up-to-date.log` };
   return {
     ...ports,
+    // Below another root, this machine's kubelet is not the node's.
+    kubelet: root === '/' || kubeletHealthURL !== undefined ? ports.kubelet : undefined,
     questions: createRunnerWith(files, { root, prefix: commandPrefix, supervise: false }),
     listPools: createPoolList(client, signal),
     reboot: async () => void (await execute(systemctl, ['reboot'], { deadlineMilliseconds: 60_000, environment: { INPLACE_ROOT: root } })),

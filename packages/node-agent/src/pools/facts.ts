@@ -3,6 +3,7 @@ import type { HostReport } from '@gardener-inplace/state-machine';
 import type { CommandResult } from '../ports.js';
 import type { Timeouts } from '../settings.js';
 import type { Moment, PoolJournal } from './journal.js';
+import type { KubeletSigns } from './kubelet.js';
 import type { Work } from './work.js';
 
 /** What `decidePoolAction` decides from. Its moment is the present. */
@@ -10,7 +11,7 @@ export interface PoolFacts extends Moment {
   readonly journal: PoolJournal;
   /** Milliseconds since the epoch. */
   readonly now: number;
-  readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'>;
+  readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'> & Partial<Timeouts>;
   /** Read only if `needsNode`. */
   readonly node?: Node | undefined;
   /** Of the one pool that selects the node. Read only between runs. */
@@ -26,6 +27,8 @@ export interface PoolFacts extends Moment {
   readonly command?: CommandResult | 'running' | 'lost' | undefined;
   /** Whether /run/reboot-required exists. */
   readonly isRebootRequired?: boolean;
+  /** Read only while a success is waiting to be reported. */
+  readonly kubelet?: KubeletSigns | undefined;
   /** This process's last request to reboot, and why it failed. */
   readonly rebootRequest?: { readonly since: number; readonly error?: string } | undefined;
 }

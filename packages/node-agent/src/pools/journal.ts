@@ -33,6 +33,8 @@ export interface PoolRun extends Moment {
   readonly step: (typeof steps)[number];
   /** How often each command has been started. */
   readonly starts: { readonly prepare: number; readonly apply: number };
+  /** The boot in which the last of them was started. */
+  readonly changedOn?: string;
   /** The answer that ended the run. */
   readonly report?: HostReport | undefined;
   readonly failure?: string | undefined;
@@ -79,7 +81,7 @@ const format = defineConfig<PoolJournal>(
   object(
     {},
     {
-      run: object({ ...moment, work, order, step: { enum: steps }, starts }, { report, failure: string }),
+      run: object({ ...moment, work, order, step: { enum: steps }, starts }, { report, failure: string, changedOn: string }),
       command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
       staged: object({ revision: string, failures: number, at: number }, { detail: string }),
       success: object({ revision: string, relapses: number }, { at: number }),

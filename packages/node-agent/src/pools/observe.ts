@@ -7,6 +7,7 @@ import type { CommandResult, CommandRunner, Ports } from '../ports.js';
 import { type Problem, ProblemError } from '../problems/problem.js';
 import { needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
+import { type KubeletSigns, readKubelet } from './kubelet.js';
 import { wasKilled } from './run.js';
 import { workOf } from './work.js';
 
@@ -17,7 +18,8 @@ export interface PoolList {
   readonly unreadable: ReadonlyMap<string, string>;
 }
 
-export interface PoolPorts extends Ports {
+export interface PoolPorts extends Omit<Ports, 'kubelet'> {
+  readonly kubelet?: Ports['kubelet'] | undefined;
   /** Runs `upToDate`, and keeps its output apart from that of `apply`. */
   readonly questions: CommandRunner;
   readonly listPools: (from: 'cache' | 'consistent') => Promise<PoolList>;
@@ -42,6 +44,7 @@ export interface PoolMemory {
   read?: 'node' | 'all' | undefined;
   /** How the journal's command ended, if this process saw it. */
   ended?: CommandResult | undefined;
+  kubelet?: KubeletSigns | undefined;
   answer?: PoolFacts['answer'];
   rebootRequest?: PoolFacts['rebootRequest'];
 }
@@ -82,12 +85,15 @@ async function lookAt(
 async function readCluster(
   { run }: PoolJournal,
   memory: PoolMemory,
-  { ports, nodeName, timeouts }: PoolAgent,
+  { ports, nodeName, timeouts, signal }: PoolAgent,
 ): Promise<Partial<PoolFacts>> {
-  const { read } = memory;
+  const { read, kubelet } = memory;
+  // After a failed read the wait starts again: an outage of the API server says nothing about the kubelet.
+  memory.kubelet = undefined;
   const node = await (read !== undefined || run !== undefined ? ports.api.getNode() : currentNode(ports));
   memory.read = undefined;
-  if (node === undefined || run !== undefined) return { node };
+  if (run?.step === 'report' && run.failure === undefined) memory.kubelet = await readKubelet(kubelet, ports, signal);
+  if (node === undefined || run !== undefined) return { node, kubelet: memory.kubelet };
   // A watch would send every status write of a pool to every node.
   if (read === 'all' || memory.pools === undefined || monotonic(ports.clock) >= memory.pools.until) {
     const list = await ports.listPools(read === 'all' ? 'consistent' : 'cache');

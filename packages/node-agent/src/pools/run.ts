@@ -1,10 +1,12 @@
 import type { Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { type HostReport, readiness } from '@gardener-inplace/state-machine';
-import { endPatch, recordPatch, showsAttempt, withNotes } from '../orders.js';
+import { dueAtEnd, endPatch, recordPatch, showsAttempt, withNotes } from '../orders.js';
 import type { CommandResult } from '../ports.js';
+import { defaultTimeouts } from '../settings.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { Command, PoolRun } from './journal.js';
+import { silenceOf } from './kubelet.js';
 import { reportNotes } from './node-marks.js';
 import { describeEnd } from './work.js';
 
@@ -22,7 +24,8 @@ function fail(facts: PoolFacts, run: PoolRun, failure: string): PoolAction {
   const { journal, bootID } = facts;
   const { step } = run;
   const left = step === 'ask' || step === 'prepare' ? journal.unfinished : ({ step: step === 'reboot' ? step : 'apply', bootID } as const);
-  return goTo({ ...facts, journal: { ...journal, unfinished: step === 'verify' ? undefined : left } }, { ...run, failure }, 'report');
+  const unfinished = step === 'verify' || step === 'report' ? undefined : left;
+  return goTo({ ...facts, journal: { ...journal, unfinished } }, { ...run, failure }, 'report');
 }
 
 const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
@@ -93,7 +96,8 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
       run,
       `${name.toUpperCase()}_INTERRUPTED: a signal or a reboot ended ${name} ${mostStarts} times; check the host, then retry`,
     );
-  return save({ ...withCommand(facts, name, work), run: { ...at(facts, run, name), starts: { ...starts, [name]: starts[name] + 1 } } });
+  const started = { ...at(facts, run, name), changedOn: facts.bootID, starts: { ...starts, [name]: starts[name] + 1 } };
+  return save({ ...withCommand(facts, name, work), run: started });
 }
 
 const afterApply = ({ isRebootRequired }: PoolFacts, { work }: PoolRun): PoolRun['step'] =>
@@ -122,9 +126,19 @@ export function followCommand(facts: PoolFacts, { name, work, bootID, since }: C
   return goTo(ended, run, hasBooted && name === 'apply' ? 'resume' : name);
 }
 
-/** A success comes with the host's report. */
+/** A success waits for the kubelet, and comes with the host's report. */
 function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const { order, report, failure } = run;
+  const silence = failure === undefined && dueAtEnd(node, order) === 'result' ? silenceOf(facts, run, node) : undefined;
+  if (silence !== undefined) {
+    const { kubeletHealth = defaultTimeouts.kubeletHealth, poll } = facts.timeouts;
+    if (facts.since - facts.kubelet!.since < kubeletHealth) return wait(poll);
+    return fail(
+      facts,
+      run,
+      `KUBELET_UNHEALTHY: the kubelet showed no life within ${durationText(kubeletHealth)}: ${silence}; repair it, then retry`,
+    );
+  }
   const notes = failure === undefined ? reportNotes(node, report) : {};
   const body = endPatch(node, order, facts.now, failure, (result) => withNotes(result, notes));
   return body === undefined ? finish(facts, run) : { do: 'patch', body };

@@ -33,10 +33,10 @@ function failurePatch(body: object, { run, config }: StepContext): object {
   return version && hasRun ? withNotes(body, { [marks.updatingOsVersion]: version }) : body;
 }
 
-/** A kubelet that came up before may have fallen since, while pods were restarted. */
+/** A kubelet that came up before may have fallen since, while pods were restarted. One that the run left alone has yet to show life. */
 async function lastLook(context: StepContext): Promise<StepOutcome> {
   const wasAwaited = awaited.some((name) => context.run().done.includes(name));
-  const isUp = !wasAwaited || (await context.ports.kubelet.check(context.signal)).healthy;
+  const isUp = wasAwaited && (await context.ports.kubelet.check(context.signal)).healthy;
   const health = isUp ? done : await untilHealthy(context);
   return health.is === 'done' ? untilNodeShows(context) : health;
 }

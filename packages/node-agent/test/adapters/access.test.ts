@@ -58,6 +58,23 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   await cluster.stop();
 });
 
+it.each([
+  ['node-1', undefined, '2026-01-01T00:00:00.000000Z'],
+  ['node-2', undefined, undefined],
+  ['node-1', 403, undefined],
+  ['node-1', 422, 'an error'],
+])('the Lease of %s, with the fault %s, reads as %s', async (nodeName, code, expected) => {
+  const cluster = await startTestCluster();
+  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'agent/1' });
+  const spec = { renewTime: '2026-01-01T00:00:00.000000Z' };
+  cluster.store.put(resources.leases, { metadata: { namespace: 'kube-node-lease', name: 'node-1' }, spec } as never);
+  if (code !== undefined) cluster.faults.add({ effect: { type: 'error', code } });
+  const found = await createNodeApi(client, { nodeName, clock: systemClock }).getLeaseRenewal!().catch(() => 'an error');
+  await client.close();
+  await cluster.stop();
+  expect(found).toBe(expected);
+});
+
 it('§12.5 the rules can be about named Secrets alone, and without a name about none', () => {
   expect(agentSecretAccessTo(['config', 'token'])).toEqual([
     { apiGroups: [''], resources: ['secrets'], resourceNames: ['config', 'token'], verbs: ['get', 'watch'] },

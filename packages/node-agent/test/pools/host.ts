@@ -20,6 +20,9 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     isAway: false,
     isInstalling: false,
     hasChildren: false,
+    /** The kubelet's Lease and health endpoint. The latter is no port if it is undefined. */
+    renewal: (): string | undefined => undefined,
+    isHealthy: (() => true) as (() => boolean) | undefined,
     /** When the monotonic clock was 0. */
     bootedAt: 0,
   };
@@ -59,7 +62,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
   const ports: PoolPorts = {
     ...memory.ports,
     problems,
-    api: { ...api, getNode: online(api.getNode), patchNode: online(api.patchNode) },
+    api: { ...api, getNode: online(api.getNode), patchNode: online(api.patchNode), getLeaseRenewal: online(async () => state.renewal()) },
     commands: { ...commands, isRunning: async () => state.hasChildren },
     questions: commands,
     listPools: online(async (from) => readPools((from === 'cache' && state.cached) || state.pools)),
@@ -100,8 +103,9 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
         process = new AbortController();
         const timeouts = { poll: 1000, reboot: 120_000 };
         const monotonic = (): number => Math.floor(memory.now() - state.bootedAt);
+        const kubelet = state.isHealthy && { check: async () => ({ healthy: state.isHealthy!(), detail: 'no answer' }) };
         await runPoolAgent({
-          ports: { ...ports, clock: { ...clock, sleep, monotonic } },
+          ports: { ...ports, kubelet, clock: { ...clock, sleep, monotonic } },
           nodeName: 'node-1',
           timeouts,
           signal: process.signal,

@@ -126,6 +126,7 @@ describe('a config with inPlacePools', () => {
   it.each<[object, string[]]>([
     [{ nodeName: 'a', commandPrefix: ['nice'], timeouts: { reboot: '5m', poll: '1s' } }, []],
     [{ secretName: 'a', health: { heartbeat: false }, timeouts: { osCommand: '1m' } }, ['health', 'secretName', 'timeouts.osCommand']],
+    [{ kubeletHealthURL: 'http://127.0.0.1:10249/healthz', timeouts: { kubeletHealth: '1m' } }, []],
     [{ inPlacePools: false, secretName: 'a' }, []],
   ])('and %j is refused at %j', (keys, paths) => {
     const reading = readAgentConfig({ inPlacePools: true, kubeconfig: '/kubeconfig', ...keys });
