@@ -29,8 +29,10 @@ export interface PoolFacts extends Moment {
   readonly isRebootRequired?: boolean;
   /** Read only while a success is waiting to be reported. */
   readonly kubelet?: KubeletSigns | undefined;
-  /** This process's last request to reboot, and why it failed. */
-  readonly rebootRequest?: { readonly since: number; readonly error?: string } | undefined;
+  /** This process's last request to reboot, why it failed, and when it made the first one. */
+  readonly rebootRequest?: { readonly since: number; readonly first: number; readonly error?: string } | undefined;
+  /** This process has asked whether it may reboot, and has followed the Node since. */
+  readonly hasAsked?: boolean | undefined;
 }
 
 /** The next action of an agent that obeys InPlacePools. */
@@ -39,7 +41,7 @@ export type PoolAction =
   | { readonly do: 'save'; readonly journal: PoolJournal }
   /** The same for the start of work, which an installer must not interrupt. */
   | { readonly do: 'begin'; readonly journal: PoolJournal }
-  | { readonly do: 'patch'; readonly body: object }
+  | { readonly do: 'patch'; readonly body: object; readonly asksToReboot?: boolean }
   | { readonly do: 'ask'; readonly work: Work }
   /** Reads Node and pools consistently. */
   | { readonly do: 'confirm' }
@@ -52,9 +54,12 @@ export const save = (journal: PoolJournal): PoolAction => ({ do: 'save', journal
 
 export const wait = (milliseconds: number): PoolAction => ({ do: 'wait', milliseconds });
 
-/** Between its first and its last step a run works without the API server. */
-export const needsNode = ({ run, command }: PoolJournal): boolean =>
-  command === undefined && (run === undefined || run.step === 'record' || run.step === 'report');
+/** Between its first and its last step a run works without the API server, unless it has to ask before it reboots. */
+export const needsNode = ({ run, command }: PoolJournal, bootID: string): boolean =>
+  command === undefined &&
+  (run === undefined ||
+    ['record', 'report'].includes(run.step) ||
+    (run.step === 'reboot' && run.asksToReboot === true && run.bootID === bootID));
 
 /** The journal with a command that is about to start. */
 export function withCommand({ journal, bootID, since, now }: PoolFacts, name: 'prepare' | 'apply', work: Work): PoolJournal {

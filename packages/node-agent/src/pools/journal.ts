@@ -35,6 +35,8 @@ export interface PoolRun extends Moment {
   readonly starts: { readonly prepare: number; readonly apply: number };
   /** The boot in which the last of them was started. */
   readonly changedOn?: string;
+  /** The order came with the annotation `marks.reboot`, so a reboot needs the controller's agreement. */
+  readonly asksToReboot?: boolean;
   /** The answer that ended the run. */
   readonly report?: HostReport | undefined;
   readonly failure?: string | undefined;
@@ -81,7 +83,10 @@ const format = defineConfig<PoolJournal>(
   object(
     {},
     {
-      run: object({ ...moment, work, order, step: { enum: steps }, starts }, { report, failure: string, changedOn: string }),
+      run: object(
+        { ...moment, work, order, step: { enum: steps }, starts },
+        { report, failure: string, changedOn: string, asksToReboot: { type: 'boolean' } },
+      ),
       command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
       staged: object({ revision: string, failures: number, at: number }, { detail: string }),
       success: object({ revision: string, relapses: number }, { at: number }),

@@ -9,7 +9,7 @@ import { needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
 import { type KubeletSigns, readKubelet } from './kubelet.js';
 import { wasKilled } from './run.js';
-import { workOf } from './work.js';
+import { minute, workOf } from './work.js';
 
 export interface PoolList {
   /** An unreadable pool is here with its name and selector only. */
@@ -47,6 +47,9 @@ export interface PoolMemory {
   kubelet?: KubeletSigns | undefined;
   answer?: PoolFacts['answer'];
   rebootRequest?: PoolFacts['rebootRequest'];
+  hasAsked?: boolean;
+  /** When the Node was last read, on the monotonic clock. */
+  readAt?: number;
 }
 
 /** Reads only what the decision needs, so that a run does not depend on the API server. */
@@ -54,11 +57,12 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
   const { ports, timeouts } = agent;
   const bootID = await ports.host.bootID();
   return {
-    ...(needsNode(journal) && (await readCluster(journal, memory, agent))),
+    ...(needsNode(journal, bootID) && (await readCluster(journal, memory, agent))),
     command: journal.command && (await lookAt(journal.command, memory.ended, bootID, ports)),
     isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await exists(ports.files, '/run/reboot-required')),
     answer: memory.answer,
     rebootRequest: memory.rebootRequest,
+    hasAsked: memory.hasAsked,
     journal,
     timeouts,
     bootID,
@@ -92,6 +96,9 @@ async function readCluster(
   memory.kubelet = undefined;
   const node = await (read !== undefined || run !== undefined ? ports.api.getNode() : currentNode(ports));
   memory.read = undefined;
+  // An agreement that was given while the agent could not look may be old.
+  if (monotonic(ports.clock) - (memory.readAt ?? 0) > minute) memory.hasAsked = false;
+  memory.readAt = monotonic(ports.clock);
   if (run?.step === 'report' && run.failure === undefined) memory.kubelet = await readKubelet(kubelet, ports, signal);
   if (node === undefined || run !== undefined) return { node, kubelet: memory.kubelet };
   // A watch would send every status write of a pool to every node.

@@ -61,7 +61,9 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
     case 'patch':
       // The watch may lag behind this write, or behind the one that it conflicts with.
       memory.read = 'node';
-      return (await ports.api.patchNode(action.body)) === undefined ? timeouts.poll / 10 : 0;
+      if ((await ports.api.patchNode(action.body)) === undefined) return timeouts.poll / 10;
+      memory.hasAsked = action.asksToReboot === true;
+      break;
     case 'ask': {
       const result = await run(ports.questions, requestOf(action.work, 'upToDate', questionId(agent)), agent);
       const report = reportOf(action.work, result, ports.clock.now());
@@ -73,13 +75,16 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
       await ports.commands.stop(facts.journal.command!.id);
       memory.ended = { exitCode: undefined, output: '', problem: `stopped after ${facts.journal.command!.work.timeout / 1000} s` };
       break;
-    case 'reboot':
+    case 'reboot': {
       ports.logger.info({}, 'rebooting');
+      const request = { since: facts.since, first: facts.rebootRequest?.first ?? facts.since };
+      memory.hasAsked = false;
       memory.rebootRequest = await ports.reboot().then(
-        () => ({ since: facts.since }),
-        (error: unknown) => ({ since: facts.since, error: errorDetail(error) }),
+        () => request,
+        (error: unknown) => ({ ...request, error: errorDetail(error) }),
       );
       break;
+    }
     case 'begin':
       if (!(await ports.unlessInstalling(() => journal.save(action.journal)))) return 5 * timeouts.poll;
       await afterSave(facts.journal, action.journal, memory, agent);

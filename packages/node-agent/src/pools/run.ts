@@ -1,7 +1,7 @@
-import type { Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { type HostReport, readiness } from '@gardener-inplace/state-machine';
-import { dueAtEnd, endPatch, recordPatch, showsAttempt, withNotes } from '../orders.js';
+import { type HostReport, readiness, readMarks } from '@gardener-inplace/state-machine';
+import { dueAtEnd, endPatch, isStanding, precondition, recordPatch, showsAttempt, withNotes } from '../orders.js';
 import type { CommandResult } from '../ports.js';
 import { defaultTimeouts } from '../settings.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
@@ -43,16 +43,31 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   if (step === 'prepare' || step === 'apply') return start(facts, run, step);
   if (step !== 'reboot') return ask(facts, run);
   const { rebootRequest: request, since } = facts;
-  if (since - run.since >= timeouts.reboot) {
+  const began = run.asksToReboot === true ? (request?.first ?? since) : run.since;
+  if (since - began >= timeouts.reboot) {
     const cause = request?.error ?? 'check what blocks its shutdown';
     return fail(facts, run, `NOT_REBOOTED: the host did not reboot within ${durationText(timeouts.reboot)}: ${cause}`);
   }
   const isDue = request === undefined || (request.error !== undefined && since - request.since >= polls.rebootAgain * timeouts.poll);
-  return isDue ? { do: 'reboot' } : wait(timeouts.poll);
+  if (!isDue) return wait(timeouts.poll);
+  return run.asksToReboot === true ? askToReboot(facts, run) : { do: 'reboot' };
+}
+
+/** Waits without a deadline, but reads the Node often enough for an agreement to be fresh. A person may remove the annotation instead. */
+function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
+  const { node, hasAsked } = facts;
+  if (node === undefined) return wait(Infinity);
+  if (!isStanding(node, run.order) || !readMarks(node).cordoned)
+    return fail(facts, run, 'NOT_REBOOTED: the node was given back or uncordoned while it waited to reboot; retry to finish the update');
+  const answer = node.metadata?.annotations?.[marks.reboot];
+  if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
+  if (answer !== 'ask' && hasAsked === true) return wait(10_000);
+  return { do: 'patch', body: withNotes(precondition(node), { [marks.reboot]: 'asked' }), asksToReboot: true };
 }
 
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
-  if (showsAttempt(node, run.order)) return goTo(facts, run, run.failure === undefined ? 'ask' : 'report');
+  const asksToReboot = node.metadata?.annotations?.[marks.reboot] !== undefined;
+  if (showsAttempt(node, run.order)) return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
   const body = readiness(node).result === undefined ? recordPatch(node, run.order) : undefined;
   return body === undefined ? save({ ...facts.journal, run: undefined }) : { do: 'patch', body };
 }
