@@ -5,7 +5,7 @@ import { claimedAt, mayStart, notesPatch, orderOf } from '../orders.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { PoolJournal, PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
-import { continueRun, followCommand } from './run.js';
+import { continueRun, followCommand, isUnfinished } from './run.js';
 import { hour, minute, type Work } from './work.js';
 
 /** Decides the next action of an agent that obeys InPlacePools. The result depends only on the given facts. */
@@ -18,7 +18,8 @@ export function decidePoolAction(facts: PoolFacts): PoolAction {
   const run = orderedRun(facts, node, work);
   if (run !== undefined) return begin(facts, { ...journal, run });
   if (answer?.report.revision !== work.revision) return { do: 'ask', work };
-  const { report } = answer;
+  const report: HostReport =
+    answer.report.state === 'up-to-date' && isUnfinished(facts) ? { ...answer.report, state: 'outdated' } : answer.report;
   const untilAsking = answer.since + (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) - since;
   if (untilAsking <= 0) return { do: 'ask', work };
   const noted = afterAnswer(facts, work, report);

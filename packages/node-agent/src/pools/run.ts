@@ -28,7 +28,7 @@ function fail(facts: PoolFacts, run: PoolRun, failure: string): PoolAction {
   return goTo({ ...facts, journal: { ...journal, unfinished } }, { ...run, failure }, 'report');
 }
 
-const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
+export const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
   unfinished?.step === 'apply' || unfinished?.bootID === bootID;
 
 /** The next action of a run that has no command running. */

@@ -87,6 +87,28 @@ describe('a run', () => {
     expect([host.done.join(' '), host.result()]).toEqual([done, 'successful']);
   });
 
+  it.each<[string, Behaviour, (host: Host) => void, string]>([
+    ['apply', { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) }, nothing, 'outdated'],
+    [
+      'apply and a reboot by hand',
+      { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
+      ({ memory }) => memory.reboot('by-hand'),
+      'outdated',
+    ],
+    ['the reboot', { reboot: (host) => (host.done.length > 2 ? boot(host) : undefined) }, nothing, 'outdated'],
+    ['the reboot and a reboot by hand', { reboot: nothing }, ({ memory }) => memory.reboot('by-hand'), 'up-to-date'],
+  ])('shows work that is left undone until a retry, after a failure of %s', async (_, behaviour, meanwhile, state) => {
+    const host = createHost(pool({ reboot: 'Always' }), behaviour);
+    host.drain();
+    await host.pass(5);
+    meanwhile(host);
+    await host.pass(1);
+    expect([host.state.isCurrent, host.report()?.state]).toEqual([true, state]);
+    host.drain();
+    await host.pass(10);
+    expect([host.result(), host.report()?.state]).toEqual(['successful', 'up-to-date']);
+  });
+
   it('forgets relapses once someone else has brought the host up to date', async () => {
     const host = createHost(pool());
     for (const isRepaired of [false, true, false]) {
