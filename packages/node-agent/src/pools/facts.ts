@@ -3,7 +3,6 @@ import type { HostReport } from '@gardener-inplace/state-machine';
 import type { CommandResult } from '../ports.js';
 import type { Timeouts } from '../settings.js';
 import type { Moment, PoolJournal } from './journal.js';
-import type { KubeletSigns } from './kubelet.js';
 import type { Work } from './work.js';
 
 /** What `decidePoolAction` decides from. Its moment is the present. */
@@ -33,6 +32,16 @@ export interface PoolFacts extends Moment {
   readonly rebootRequest?: { readonly since: number; readonly first: number; readonly error?: string } | undefined;
   /** This process has asked whether it may reboot, and has followed the Node since. */
   readonly hasAsked?: boolean | undefined;
+}
+
+/** What this process has seen of the kubelet since the update's last step. Times are monotonic. */
+export interface KubeletSigns {
+  readonly since: number;
+  /** The first and the latest `renewTime` of its Lease. They are compared with each other, never with a clock. */
+  readonly first: string | undefined;
+  readonly latest: string | undefined;
+  /** The health endpoint is asked only without a Lease. `since` is when it began to give this answer. */
+  readonly health: { readonly healthy: boolean; readonly detail: string; readonly since: number } | undefined;
 }
 
 /** The next action of an agent that obeys InPlacePools. */

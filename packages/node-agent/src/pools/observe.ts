@@ -5,9 +5,8 @@ import { exists } from '../journal/files.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandResult, CommandRunner, Ports } from '../ports.js';
 import { type Problem, ProblemError } from '../problems/problem.js';
-import { needsNode, type PoolFacts } from './facts.js';
+import { type KubeletSigns, needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
-import { type KubeletSigns, readKubelet } from './kubelet.js';
 import { wasKilled } from './run.js';
 import { minute, workOf } from './work.js';
 
@@ -112,6 +111,14 @@ async function readCluster(
   else ports.problems?.report('pools', new ProblemError(problem));
   if (problem !== undefined || pool === undefined || revision === undefined) return { node };
   return { node, work: workOf(pool, revision, nodeName), isClaimed, isPaused: pool.spec.paused === true, isConfirmed: read === 'all' };
+}
+
+async function readKubelet(before: KubeletSigns | undefined, ports: PoolPorts, signal: AbortSignal): Promise<KubeletSigns> {
+  const latest = await ports.api.getLeaseRenewal?.();
+  const answer = latest === undefined ? await ports.kubelet?.check(signal) : undefined;
+  const now = monotonic(ports.clock);
+  const health = answer && { ...answer, since: before?.health?.healthy === answer.healthy ? before.health.since : now };
+  return { since: before?.since ?? now, first: before?.first ?? latest, latest, health };
 }
 
 function problemWith({ metadata }: Node, selectedBy: readonly string[], { unreadable }: PoolList): Problem | undefined {

@@ -6,7 +6,6 @@ import type { CommandResult } from '../ports.js';
 import { defaultTimeouts } from '../settings.js';
 import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { Command, PoolRun } from './journal.js';
-import { silenceOf } from './kubelet.js';
 import { reportNotes } from './node-marks.js';
 import { describeEnd } from './work.js';
 
@@ -157,6 +156,17 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const notes = failure === undefined ? reportNotes(node, report) : {};
   const body = endPatch(node, order, facts.now, failure, (result) => withNotes(result, notes));
   return body === undefined ? finish(facts, run) : { do: 'patch', body };
+}
+
+/** Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent node keeps it for 50 seconds. */
+function silenceOf({ kubelet, bootID, since, timeouts }: PoolFacts, run: PoolRun, { status }: Node): string | undefined {
+  const { first, latest, health } = kubelet!;
+  const shownBoot = bootID === (run.changedOn ?? run.order.attempt.bootID) ? undefined : status?.nodeInfo?.bootID;
+  if (shownBoot === bootID) return undefined;
+  if (latest !== undefined) return latest === first ? 'its Lease was not renewed' : undefined;
+  // A kubelet that cannot run answers too, for a moment after each start.
+  if (health !== undefined) return health.healthy && since - health.since >= 2 * timeouts.poll ? undefined : health.detail;
+  return shownBoot ? 'the Node still shows an earlier boot' : undefined;
 }
 
 /** A failure ends a series of relapses, so that a retry runs. */
