@@ -114,10 +114,14 @@ export async function play({
   return { memory, end, journal: journalIn(memory) };
 }
 
+/** Upstream's cases of single steps leave out the ready mark, without which an order counts as withdrawn. */
 const withAttempt = (node: Node | undefined): Node | undefined =>
   node && {
     ...node,
     metadata: { ...node.metadata, annotations: { ...node.metadata?.annotations, [marks.attempt]: JSON.stringify(attempt) } },
+    ...(node.status?.conditions?.length === 0 && {
+      status: { conditions: [{ type: marks.inPlaceCondition, status: 'True', reason: 'ReadyForUpdate' }] },
+    }),
   };
 
 const journalIn = ({ files }: MemoryNode): Journal => JSON.parse(files.get(paths.journal)?.content ?? '{"format":1}') as Journal;
