@@ -2,7 +2,7 @@ import { requeueAfter } from '../drivers/machines/plan.js';
 import type { BlockerOfConductor } from '../drivers/manual/types.js';
 import type { Blocker } from '../objects/blocker.js';
 import { hasRelevantChange } from '../rollout/observe/relevant-change.js';
-import type { BlockerOfPolicy } from '../rollout/types.js';
+import type { BlockerOfPolicy } from '../rollout/outcome.js';
 
 /** @deprecated Use {@link hasRelevantChange}. */
 export const isNews = hasRelevantChange;

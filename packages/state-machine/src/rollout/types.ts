@@ -6,9 +6,10 @@ import type { Heartbeats } from '../node/heartbeats.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
-import type { Call, CallAnswer } from './gates/calls/types.js';
+import type { CallAnswer } from './gates/calls/types.js';
 import type { Gate } from './gates/gate.js';
 import type { RolloutNode, Setback } from './node.js';
+import type { BlockerOfPolicy, Starts } from './outcome.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
 import type { SetAsideNodes } from './record/set-aside.js';
@@ -160,20 +161,6 @@ export interface Budget {
  */
 export type Removal = 'intended' | 'unexplained' | 'unseen' | 'elsewhere';
 
-/** Why a node keeps its slot although no update is at work on it. It exists in the rollout's record only. */
-export interface Verdict {
-  readonly code: 'NODE_WORSE' | 'NODE_LOST';
-  /** A phrase that follows the node's name. */
-  readonly cause: string;
-  readonly isFailed: boolean;
-  /** It is back and no worse than before, but has not passed its checks. */
-  readonly isCheck?: boolean;
-  /** No node has this name. */
-  readonly isAbsent?: boolean;
-  /** From when it counts as failed, RFC 3339. */
-  readonly until?: string;
-}
-
 /** A control plane node, as the others see it. */
 export interface ControlPlaneNode {
   /** Why no other may start, as a phrase that follows its name. A forecast expects that to end, unless it `isLasting`. */
@@ -252,69 +239,4 @@ export interface StartContext extends StartInput {
   readonly time: number;
   readonly nodeNamed: (name: string) => RolloutNode | undefined;
   readonly podsOn: (node: string) => readonly Pod[];
-}
-
-/** Why the policy makes a pool or a node wait. */
-export type BlockerOfPolicy = Blocker<
-  | 'TOO_MANY_FAILURES'
-  | 'CANARY_FAILED'
-  | 'CANARY_UPDATING'
-  | 'CANARY_UNHEALTHY'
-  | 'SOAKING'
-  | 'MIN_READY'
-  | 'POOL_CHANGING'
-  | 'WAVE_UPDATING'
-  | 'PODS_NOT_READY'
-  | 'PAUSE_BETWEEN_WAVES'
-  | 'CHECK_FAILED'
-  | 'CHECK_PENDING'
-  | 'CHECK_MISSING'
-  | 'HOOK_DUE'
-  | 'STAGING'
-  | 'STAGING_FAILED'
-  | 'WINDOW_CLOSED'
-  | 'WINDOW_TOO_SHORT'
-  | 'WINDOW_UNKNOWN'
-  | 'NODE_WORSE'
-  | 'NODE_LOST'
-  | 'SET_ASIDE'
-  | 'HELD'
-  | 'HELD_BY_POD'
-  | 'OTHER_ZONE_FIRST'
->;
-
-/** The `PoolWarning` about nodes that fit no window. That about a canary without a workload has the same fields. */
-export interface WindowWarning {
-  readonly code: 'FITS_NO_WINDOW';
-  readonly detail: string;
-  readonly help: string;
-  readonly nodes: readonly string[];
-}
-
-export interface Starts {
-  /** Names of the nodes to start now, in order. */
-  readonly start: readonly string[];
-  /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if verdicts cause it. */
-  readonly blocker: BlockerOfPolicy | undefined;
-  /** Waiting nodes whose agents are to be asked to stage the update. */
-  readonly toStage?: readonly string[];
-  /** Waiting nodes that the policy skips, by name. */
-  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  readonly verdicts: ReadonlyMap<string, Verdict>;
-  /** Nodes whose health the answer rests on. */
-  readonly reliesOn: readonly string[];
-  readonly calls: readonly Call[];
-  /** Canaries whose soak has not ended. */
-  readonly soaking: readonly string[];
-  /** When the answer changes even if no object does, RFC 3339. */
-  readonly requeueAt: string | undefined;
-  readonly warnings?: readonly WindowWarning[];
-  /** What the node that tries the canary waits for. */
-  readonly trial?: Blocker | undefined;
-  /** Names a pod that has moved to an updated node, and fails there. */
-  readonly harm?: string | undefined;
-  /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill. */
-  readonly memory?: PoolMemory | undefined;
-  /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
-  readonly progress: RolloutProgress | undefined;
 }

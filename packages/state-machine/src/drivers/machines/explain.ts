@@ -19,7 +19,8 @@ import {
 } from '../../rollout/status/report.js';
 import type { PoolStatus } from '../../rollout/status/status.js';
 import { agreed, poolVersions, type PoolVersions } from '../../rollout/status/versions.js';
-import type { Budget, Starts } from '../../rollout/types.js';
+import type { Starts } from '../../rollout/outcome.js';
+import type { Budget } from '../../rollout/types.js';
 import type { StepContext } from './context.js';
 import { contextOf } from './driver.js';
 import { managerStop } from './explain-manager.js';

@@ -6,7 +6,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { readableMetadata } from '../../objects/read.js';
 import { closedNames } from '../../rollout/gates/closing.js';
 import { formatProgress, parseProgress } from '../../rollout/record/progress.js';
-import type { Starts } from '../../rollout/types.js';
+import type { Starts } from '../../rollout/outcome.js';
 import { releaseWrites } from './drain.js';
 import { type ObservedNode, observeNode } from './observe.js';
 import { conductorLease, readConductorRecord } from './record.js';

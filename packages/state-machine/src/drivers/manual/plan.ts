@@ -10,7 +10,7 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import { requeueDelay } from '../../rollout/create.js';
 import { formatProgress, hasSoaked } from '../../rollout/record/progress.js';
 import type { Clock } from '../../rollout/record/stall.js';
-import type { Starts } from '../../rollout/types.js';
+import type { Starts } from '../../rollout/outcome.js';
 import { closingWrites } from './closing.js';
 import { cordonWrite, drainStep, releaseWrites } from './drain.js';
 import { type Abilities, type ConductorRollout, rolloutOfConductor } from './driver.js';

@@ -6,7 +6,7 @@ import type { Write } from '../../objects/write.js';
 import type { Call, CallAnswer } from '../../rollout/gates/calls/types.js';
 import type { PoolWarning } from '../../rollout/status/report.js';
 import type { PoolStatus } from '../../rollout/status/status.js';
-import type { BlockerOfPolicy } from '../../rollout/types.js';
+import type { BlockerOfPolicy } from '../../rollout/outcome.js';
 import type { ConductorLease, ConductorRecord } from './record.js';
 
 /** What a conductor reads from the cluster. */

@@ -1,6 +1,6 @@
 import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
 import { requestText, stagingOf } from '../../node/staging.js';
-import type { Starts } from '../../rollout/types.js';
+import type { Starts } from '../../rollout/outcome.js';
 import type { ObservedNode } from './observe.js';
 import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } from './record.js';
 import type { ConductorWrite } from './types.js';

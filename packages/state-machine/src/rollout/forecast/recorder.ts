@@ -6,7 +6,8 @@ import type { Rules } from '../../policy/rules.js';
 import { openIntervals } from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
-import type { StartInput, Starts } from '../types.js';
+import type { Starts } from '../outcome.js';
+import type { StartInput } from '../types.js';
 import { type Assumed, endOf } from './assumptions.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 

@@ -7,7 +7,8 @@ import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { ClosedNode, RolloutProgress, Track } from '../record/progress.js';
-import type { BlockerOfPolicy, StartContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { StartContext } from '../types.js';
 import { hasOnlyJobs, markCause, markEnd } from './pod-marks.js';
 import { windowWait } from './window.js';
 

@@ -15,7 +15,8 @@ import { isReady, isTerminating, nameOf, own, parseJson, podName } from '../../o
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
-import type { BlockerOfPolicy, ClusterFacts, ControlPlane, ControlPlaneNode, RolloutContext, StartContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { ClusterFacts, ControlPlane, ControlPlaneNode, RolloutContext, StartContext } from '../types.js';
 
 type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;

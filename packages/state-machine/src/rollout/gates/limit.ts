@@ -12,7 +12,8 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import { hasSlot } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { BlockerOfPolicy, Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
 
 /** The most nodes that may be away at once without Machines. The slots have to fit into an annotation. */
 export const maxSlots = 200;

@@ -2,7 +2,8 @@
 import { countOf } from '../../objects/helpers.js';
 import { automatic, isByPerson } from '../node.js';
 import type { Observation } from '../observe/observe.js';
-import type { BlockerOfPolicy, StartContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { StartContext } from '../types.js';
 import { none, type Queue, type Stage, stages, stagesByPerson } from './stages.js';
 
 /**

@@ -12,7 +12,8 @@ import { verdictBlocker } from '../observe/tracks.js';
 import { trialBlocker } from '../observe/trial.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
-import type { BlockerOfPolicy, StartContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { StartContext } from '../types.js';
 import { checkBlocker, firstUnpassed } from './calls/checks.js';
 import { failureLimit } from './limit.js';
 
@@ -131,7 +132,7 @@ export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEn
 }
 
 /** A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own. */
-export const lacksWorkerCanary = ({ nodes, nodeNamed }: StartContext, { canaries }: RolloutProgress): boolean =>
+const lacksWorkerCanary = ({ nodes, nodeNamed }: StartContext, { canaries }: RolloutProgress): boolean =>
   canaries.length > 0 &&
   canaries.every((name) => isControlPlaneNode(nodeNamed(name)?.node ?? {})) &&
   nodes.some(({ state, node }) => state === 'waiting' && !isControlPlaneNode(node));

@@ -7,7 +7,8 @@ import { isoTime, minute } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
-import type { BlockerOfPolicy, StartContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { StartContext } from '../types.js';
 
 export interface StagingFacts {
   readonly policy: PoolPolicy;

@@ -12,7 +12,8 @@ import { resolvePolicy } from '../../policy/policy.js';
 import { isAlwaysOpen, longestWindow, nextOpening, openSince, windowBlocker, windowTime } from '../../policy/windows.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
-import type { BlockerOfPolicy, StartContext, WindowWarning } from '../types.js';
+import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
+import type { StartContext } from '../types.js';
 import { estimateOf } from './policy.js';
 
 // The pool's gate (`outsideWindow`) allows for the time that any node takes. This one adds the grace periods of each node's pods.

@@ -66,7 +66,7 @@ function draDevices(slices: readonly object[] | undefined, name: string): Readon
   for (const { driver = '', pool: { name: pool, generation = 0 } = {}, devices = [] } of specs ?? [])
     if (!specs?.some((each) => each.driver === driver && each.pool?.name === pool && (each.pool?.generation ?? 0) > generation))
       counts.set(driver, (counts.get(driver) ?? 0) + devices.length);
-  return specs && Object.fromEntries(bounded([...counts].sort()));
+  return specs && Object.fromEntries(bounded([...counts].sort(([a], [b]) => (a < b ? -1 : 1))));
 }
 
 export const baselineOf = ({ podsOn, rules, resourceSlices }: StartContext, { name, node }: RolloutNode): Baseline => ({

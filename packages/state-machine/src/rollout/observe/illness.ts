@@ -9,7 +9,8 @@ import { isReady, own, podName } from '../../objects/helpers.js';
 import { day, minute, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
-import type { BlockerOfPolicy, StartContext } from '../types.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { StartContext } from '../types.js';
 import { crashedWithin, lastingNameOf, longestBackoff, rejectionProblem, startupAllowance } from './pods.js';
 import { judgedPods, type Tracking, worseIn } from './tracks.js';
 import { belongsToNode, type Testimony, type Witnesses } from './witnesses.js';
@@ -79,7 +80,7 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
   return {
     updated: judged.filter(({ state }) => state === 'done'),
     findings: findings.sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed')),
-    ill: ill.size > 0 ? Object.fromEntries([...ill].sort().slice(0, maximumIll)) : undefined,
+    ill: ill.size > 0 ? Object.fromEntries([...ill].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumIll)) : undefined,
   };
 }
 

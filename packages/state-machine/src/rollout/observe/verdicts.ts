@@ -4,7 +4,8 @@ import { actionsAt } from '../../policy/actions.js';
 import { failureText, firstUnpassed, type Probe, probesOf } from '../gates/calls/checks.js';
 import { awaitedHook } from '../gates/calls/hooks.js';
 import type { Track } from '../record/progress.js';
-import type { StartContext, Verdict } from '../types.js';
+import type { Verdict } from '../outcome.js';
+import type { StartContext } from '../types.js';
 
 export type Outcome = readonly [track?: Track, verdict?: Verdict];
 

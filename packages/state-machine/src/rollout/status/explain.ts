@@ -21,7 +21,8 @@ import { verdictBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
-import type { RolloutContext, Starts } from '../types.js';
+import type { Starts } from '../outcome.js';
+import type { RolloutContext } from '../types.js';
 import { doneReason, drainReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
 import { isAboutNodes, unwritableNodes } from './wait.js';
 

@@ -14,7 +14,7 @@ import type { Evidence, Subject } from './evidence.js';
 import type { RolloutNode } from '../node.js';
 import { isServing, nothingStarts, symptomOf } from '../observe/pods.js';
 import { type SetAsideNodes, setAsideText } from '../record/set-aside.js';
-import type { Starts } from '../types.js';
+import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
 import { type NodeVersions, versionsOf } from './versions.js';
 

@@ -11,7 +11,8 @@ import { maxSlots } from '../gates/limit.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import type { Activity } from '../record/stall.js';
-import type { RolloutContext, Starts } from '../types.js';
+import type { Starts } from '../outcome.js';
+import type { RolloutContext } from '../types.js';
 
 /** One node of a status. Its reason is costly, and most plans need that of a few nodes only. */
 export interface Line {

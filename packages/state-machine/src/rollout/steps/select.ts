@@ -23,7 +23,8 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
-import type { Pool, Starts } from '../types.js';
+import type { Starts } from '../outcome.js';
+import type { Pool } from '../types.js';
 import { isDrainedElsewhere, markNode, type UpdateContext } from './driver.js';
 
 /** A slot that is granted now, with the write that claims its node. */

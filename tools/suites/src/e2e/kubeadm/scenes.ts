@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Check } from '../../checks/check.js';
 import { unless } from '../../checks/eventually.js';
@@ -99,18 +100,45 @@ const badUpdate: Scene = async function* (stage) {
   // That is the reason only once the other node has asked for the update too.
   await stage.insist(200, 'wait', 'inplacepool/bad', '--for=jsonpath={.status.conditions[0].reason}=CanaryFailed', '--timeout=30s');
   const status = await stage.kubectl('get', 'inplacepool/bad', '--output=yaml');
-  yield equals('it stops at the canary', (await observer.stop()).order.length, 1);
+  const { order } = await observer.stop();
+  yield equals('it stops at the canary', order.length, 1);
   yield { title: 'the pool says why', problems: unless(/failedNodes: 1/.test(status) && /CanaryFailed/.test(status), status) };
   await stage.kubectl('delete', 'inplacepool/bad');
+  await sleep(15_000);
+  const cordoned = (await stage.items('nodes')).filter(({ spec }) => spec.unschedulable).map(({ metadata }) => metadata.name);
+  yield equals('deleting the pool leaves the failed node cordoned', cordoned, order);
+  await stage.cluster.asAdmin(process.execPath, inRepository('packages/cli/dist/bin.js'), 'release', ...order, '--failed');
   const ours = /inplace\.gardener|sapcloud|autoscaler|unschedulable/;
   const marked = async () =>
     (await stage.items('nodes')).filter(({ metadata, spec }) => ours.test(JSON.stringify([metadata.labels, metadata.annotations, spec])));
   await stage.waitFor('clean nodes', async () => (await marked()).length === 0, 120).catch(() => undefined);
   yield equals(
-    'deleting the pool gives its nodes back clean',
+    'once the plugin has released it, all nodes are clean',
     (await marked()).map(({ metadata }) => metadata),
     [],
   );
+};
+
+const stoppedKubelet: Scene = async function* (stage) {
+  const { on, waitFor } = stage;
+  const workers = allNodes.filter((node) => !controlPlaneNodes.includes(node));
+  const apply = ['sh', '-c', 'test -e /run/harmless || systemctl stop kubelet; touch /run/applied'];
+  const observer = stage.observe();
+  await stage.apply(pool('stopping', { upToDate: ['test', '-e', '/run/applied'], apply }));
+  const hasApplied = (node: string): Promise<string> => on(node, 'test', '-e', '/run/applied').then(() => node);
+  await waitFor('the update', () => Promise.any(workers.map(hasApplied)).then(() => true));
+  const node = await Promise.any(workers.map(hasApplied));
+  const shown = () =>
+    stage.kubectl('get', `node/${node}`, '--output=jsonpath={.status.conditions[?(@.type=="Ready")].status} {.spec.unschedulable}');
+  await sleep(15_000);
+  yield equals('after an update that stops its kubelet, the node still shows Ready, and stays cordoned', await shown(), 'True true');
+  await waitFor('the node lifecycle controller', async () => (await shown()).startsWith('Unknown'));
+  yield equals('no other node has started by the time Kubernetes notices', (await observer.stop()).order, [node]);
+  for (const each of workers) await on(each, 'touch', '/run/harmless');
+  await on(node, 'systemctl', 'start', 'kubelet');
+  await reaches(stage, 'stopping', 'Complete');
+  yield equals('once the kubelet is back, the rollout finishes', await Promise.all(workers.map(hasApplied)), workers);
+  await stage.kubectl('delete', 'inplacepool/stopping');
 };
 
 const upgrade: Scene = async function* (stage) {
@@ -182,4 +210,11 @@ const installer: Scene = async function* (stage) {
   );
 };
 
-export const scenes: Readonly<Record<string, Scene>> = { 'single node': singleNode, reboots, 'bad update': badUpdate, upgrade, installer };
+export const scenes: Readonly<Record<string, Scene>> = {
+  'single node': singleNode,
+  reboots,
+  'bad update': badUpdate,
+  'stopped kubelet': stoppedKubelet,
+  upgrade,
+  installer,
+};

@@ -1,7 +1,8 @@
 import { blocked, type Blocker } from '../../../objects/blocker.js';
 import { nameOf, own } from '../../../objects/helpers.js';
 import { actionsAt, type Moment, timeoutOfAction } from '../../../policy/actions.js';
-import type { StartContext, Verdict } from '../../types.js';
+import type { Verdict } from '../../outcome.js';
+import type { StartContext } from '../../types.js';
 import { detailOf } from './checks.js';
 import type { Call, HookedNode } from './types.js';
 
