@@ -116,7 +116,8 @@ describe.each(programs)('%s', (program) => {
     await prepare(program);
     await hang();
     const isPolled = async (value: string): Promise<boolean> => {
-      await pool.annotate('a', { [marks.reboot]: value });
+      // No agent is at work on this node, so the request gets no answer.
+      await pool.annotate('c', { [marks.reboot]: value });
       return (await plansInAMinute()).length > 10;
     };
     expect([await isPolled('ask'), await isPolled('asked'), await isPolled('agreed')]).toEqual([false, true, false]);

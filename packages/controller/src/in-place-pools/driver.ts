@@ -70,7 +70,7 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     if (status.isBehind()) return nothingToDo(behindMilliseconds);
     const nodes = valuesOf(caches.nodes.list());
     const around = [...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)), ...takenNodes(caches)];
-    const evicted = pool.spec.policy?.['waitForPods'] === true ? evictedWorkloads({ record: pool.status?.record }) : undefined;
+    const evicted = evictedWorkloads({ record: pool.status?.record });
     const { pods, budgets, volumes, resourceSlices } = workloadsAround(caches, new Set(around.map(nameOf)), evicted);
     const review = reviewInPlacePool(pool, { pools, nodes, namespace, serverVersion });
     return planOf({ pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts }, pass);

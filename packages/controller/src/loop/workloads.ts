@@ -9,16 +9,16 @@ import { slicesOn } from './optional-caches.js';
 /**
  * What a plan for these nodes reads, and the UIDs of the workloads that it follows.
  *
- * @param evicted with `waitForPods`, the UIDs of the workloads that the record waits for
+ * @param evicted the UIDs of the workloads that the record waits for
  */
-export function workloadsAround(caches: ClusterCaches, nodeNames: ReadonlySet<string>, evicted: readonly string[] | undefined) {
+export function workloadsAround(caches: ClusterCaches, nodeNames: ReadonlySet<string>, evicted: readonly string[]) {
   const own = [...nodeNames].flatMap((name) => podsOn(caches, name));
-  const workloads = new Set(evicted === undefined ? [] : [...evicted, ...own.flatMap(workloadsOf)]);
+  const workloads = new Set([...evicted, ...own.flatMap(workloadsOf)]);
   const objects = objectsOf(caches, nodeNames, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod));
   return { ...objects, resourceSlices: slicesOn(caches.slices, nodeNames), workloads };
 }
 
-/** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan, so it is avoided. */
+/** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan. */
 export function objectsOf(
   caches: ClusterCaches,
   nodeNames: ReadonlySet<string>,
@@ -53,7 +53,7 @@ const isOutdated = ({ metadata, status }: PodDisruptionBudget): boolean =>
   status?.disruptionsAllowed === undefined || status.observedGeneration === undefined || status.observedGeneration !== metadata?.generation;
 
 /** A drain leaves the pods of DaemonSets alone. */
-const workloadsOf = ({ metadata }: CheckedObject<Pod>): readonly string[] =>
+export const workloadsOf = ({ metadata }: CheckedObject<Pod>): readonly string[] =>
   (metadata.ownerReferences ?? []).filter(({ kind }) => kind !== 'DaemonSet').map(({ uid }) => uid);
 
 export const belongsTo = (workloads: ReadonlySet<string>, { metadata }: CheckedObject<Pod>): boolean =>

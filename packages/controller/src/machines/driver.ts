@@ -81,7 +81,6 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     const { now, evictions, ...facts } = pass.facts();
     const objects = snapshotOf(caches, key, {
       evictions,
-      needsOtherPods: policy.waitForPods === true,
       kubernetesVersion,
       isMachineControllerRunning: options.isMachineControllerRunning(),
     });

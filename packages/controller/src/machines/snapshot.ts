@@ -15,7 +15,7 @@ import {
 } from '@gardener-inplace/state-machine';
 import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { slicesOn, volumesOn } from '../loop/optional-caches.js';
-import { unplacedPods } from '../loop/workloads.js';
+import { belongsTo, unplacedPods, workloadsOf } from '../loop/workloads.js';
 import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
 
 export interface SnapshotFacts {
@@ -23,8 +23,6 @@ export interface SnapshotFacts {
   /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
   readonly kubernetesVersion?: string | undefined;
   readonly isMachineControllerRunning: boolean;
-  /** Whether to add the pods that the pool's workloads have elsewhere. */
-  readonly needsOtherPods?: boolean;
 }
 
 export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
@@ -33,7 +31,7 @@ export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
 export function snapshotOf(
   caches: Caches,
   key: string,
-  { evictions, kubernetesVersion, isMachineControllerRunning, needsOtherPods }: SnapshotFacts,
+  { evictions, kubernetesVersion, isMachineControllerRunning }: SnapshotFacts,
 ): PoolObjects | undefined {
   const machinesOf = (sets: readonly CheckedObject<MachineSet>[]): readonly CheckedObject<Machine>[] =>
     sets.flatMap(({ metadata }) => caches.machines.byIndex(index.owner, metadata.uid ?? ''));
@@ -54,7 +52,7 @@ export function snapshotOf(
   const isRolling = (): boolean =>
     poolRecordOf(deployments)?.progress !== undefined || nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   const awayElsewhere = nodesAway(caches).filter((name) => !names.has(name));
-  const siblings = needsOtherPods && isRolling() ? siblingsOf(caches, pods, deployments) : [];
+  const siblings = isRolling() ? siblingsOf(caches, pods, deployments) : [];
   const guarding = isRolling() ? valuesOf(caches.budgets.list()) : [];
   const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
   const elsewhere = [...awayElsewhere, ...(peers?.otherNodes.map(({ metadata }) => metadata.name ?? '') ?? [])];
@@ -108,8 +106,8 @@ function siblingsOf(
 ): readonly CheckedObject<Pod>[] {
   const own = new Set(pods);
   const evicted = poolRecordOf(deployments)?.progress?.workloads.map(([uid]) => uid) ?? [];
-  const workloads = new Set([...evicted, ...pods.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? [])]);
-  return caches.pods.list().filter((pod) => !own.has(pod) && pod.metadata.ownerReferences?.some(({ uid }) => workloads.has(uid)));
+  const workloads = new Set([...evicted, ...pods.flatMap(workloadsOf)]);
+  return caches.pods.list().filter((pod) => !own.has(pod) && belongsTo(workloads, pod));
 }
 
 /** The control plane nodes outside a pool, and the records that may show them as away. */

@@ -57,8 +57,12 @@ export function createNodePoolReader({ target, caches }: Loop, source: NodePoolS
 
   function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Omit<NodePoolObjects, keyof Polled> {
     const names = new Set(nodes.map(nameOf));
-    const { workloads, ...objects } = workloadsAround(caches, names, policy.waitForPods ? source.evictedWorkloads(lease) : undefined);
-    interest = { nodes: names, namespaces: new Set(objects.pods.map(namespaceOf)), workloads };
+    const { workloads, ...objects } = workloadsAround(caches, names, source.evictedWorkloads(lease));
+    interest = {
+      nodes: names,
+      namespaces: new Set(objects.pods.map(namespaceOf)),
+      workloads: policy.waitForPods ? workloads : noInterest.workloads,
+    };
     return { ...objects, nodes };
   }
 

@@ -67,6 +67,12 @@ export function observeLeases(
 
 export const isSilent = (heartbeats: Heartbeats | undefined, node: string): boolean => own(heartbeats, node)?.isSilent === true;
 
+/** Silent, and not only because its clock is wrong and no renewal has been observed yet. Only that is held against an update. */
+export function isDead(heartbeats: Heartbeats | undefined, node: string): boolean {
+  const { seenAt = '', readAt = '' } = own(heartbeats, node) ?? {};
+  return isSilent(heartbeats, node) && Date.parse(readAt) - Date.parse(seenAt) >= (usualSeconds / 2) * 1000;
+}
+
 /**
  * Whether the kubelet is known to have run since the node's last update ended, or there is no Lease to tell. A boot ID other than the one
  * that the update began with shows that too, and saves waiting for a renewal.

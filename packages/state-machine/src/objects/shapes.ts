@@ -183,7 +183,7 @@ export const factShapes = {
   answers: map(object({ isOk: flag, detail: text, at: text }, ['isOk', 'detail', 'at'])),
   replicas: map(integer),
   unwritable: map(text),
-  heartbeats: map(object({ renewTime: text, aliveAfter: text, isSilent: flag }, ['renewTime', 'isSilent'])),
+  heartbeats: map(object({ renewTime: text, seenAt: text, readAt: text, aliveAfter: text, isSilent: flag }, ['renewTime', 'isSilent'])),
   resourceSlices: list(
     object({
       spec: object({ nodeName: text, driver: text, pool: object({ name: text, generation: integer }), devices: list(object({})) }),

@@ -2,17 +2,18 @@ import { type Node, type Pod, type PodDisruptionBudget, requireOptions, requireT
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
-import { doNotDisturbMark } from '../drain/pods.js';
+import { doNotDisturbMark, staysBecause } from '../drain/pods.js';
 import { lastUpdateTimes, refusalOf } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { readableBudget, readableNode } from '../objects/read.js';
 import { day } from '../objects/time.js';
 import { crashedWithin, symptomOf } from '../rollout/observe/pods.js';
+import { ownerOf } from '../rollout/observe/workloads.js';
 import type { RolloutProgress } from '../rollout/record/progress.js';
 import { PodLists, type PodSource } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
-import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable } from './related-pods.js';
+import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
 
 export type { PodQuery, PodSource } from './pod-lists.js';
 
@@ -80,6 +81,12 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const isTrialDue = progress.some(({ canaries, trial }) => canaries.length > 0 && trial?.outcome === undefined);
   if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
     await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
+  await readWorkloads(
+    lists,
+    podsOn(nodes.filter(({ name }) => judged.has(name)))
+      .filter((pod) => isCompared(pod) && !staysBecause(pod))
+      .map(ownerOf),
+  );
   for (const each of progress) await readEvicted(lists, each);
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.

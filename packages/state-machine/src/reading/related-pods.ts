@@ -29,7 +29,7 @@ const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSele
  *
  * @param fields by workload, a field selector for the pods that are still needed
  */
-async function readWorkloads(lists: PodLists, owners: readonly string[], fields?: ReadonlyMap<string, string>): Promise<void> {
+export async function readWorkloads(lists: PodLists, owners: readonly string[], fields?: ReadonlyMap<string, string>): Promise<void> {
   const distinct = [...new Set(owners)];
   if (await lists.prefersAll(distinct.length * 2)) return;
   const queries = distinct.map(async (owner) => {

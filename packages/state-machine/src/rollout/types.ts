@@ -188,7 +188,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isStanding?: boolean | undefined;
   /** The pods that drains evict. Default: all. */
   readonly podSelector?: string | undefined;
-  /** Pods of the pool's nodes. With `waitForPods`, also the other pods of their workloads, wherever they run. */
+  /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
   readonly rules: Rules;
   /** How many more nodes the caller's limit allows to be away. If negative, not even a node that is away already may start. */

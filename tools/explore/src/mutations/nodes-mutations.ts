@@ -32,7 +32,7 @@ export const nodesMutations: readonly Mutation[] = [
     ['state: isUnfinished ?', "state: isUpdated ? 'done' : isUnfinished ?"],
     pool({ faults: 0 }),
   ),
-  mutation('planNodes forgets a lost node', '10 lost', driver, ['({ progress: record?.progress,', '({ progress: undefined,'], pool({})),
+  mutation('planNodes forgets a lost node', '10 lost', driver, ['progress: record?.progress,', 'progress: undefined,'], pool({})),
   mutation(
     'planNodes judges a canary by the cache',
     '11 canary',

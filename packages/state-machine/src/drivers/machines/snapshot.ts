@@ -31,7 +31,7 @@ export interface PoolSnapshot {
   readonly pods?: readonly Pod[];
   /**
    * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and on other control plane nodes, those that wait for a node,
-   * and for `waitForPods` those of workloads that have run in the pool.
+   * and those of workloads that have run in the pool.
    */
   readonly otherPods?: readonly Pod[];
   /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */

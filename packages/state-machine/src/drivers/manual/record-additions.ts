@@ -46,8 +46,24 @@ export function joinPolicy(policy: unknown, more: unknown): { readonly policy?: 
 export function splitProgress(text: string | undefined): { readonly progress?: string; readonly moreProgress?: object } {
   const progress = parseProgress(text);
   if (progress === undefined) return {};
-  const { tracked, baselines, traces, unseenSince, broken, closed, lateSince, checks, checkedAt, hooks, ...first } = progress;
-  const more = { tracked, baselines, traces, unseenSince, broken, closed, lateSince, checks, checkedAt, hooks };
+  const { tracked, baselines, traces, unseenSince, broken, closed, lateSince, checks, checkedAt, hooks, ...rest } = progress;
+  const { wasReady, ill, trial, unproven, ...first } = rest;
+  const more = {
+    tracked,
+    baselines,
+    traces,
+    unseenSince,
+    broken,
+    closed,
+    lateSince,
+    checks,
+    checkedAt,
+    hooks,
+    wasReady,
+    ill,
+    trial,
+    unproven,
+  };
   return Object.values(more).some((value) => value !== undefined) ? { progress: formatProgress(first), moreProgress: more } : {};
 }
 

@@ -67,7 +67,7 @@ export function startsOf(rollout: RolloutContext): Starts {
   const surplus = lazy(() => surplusAmong(rollout, ours));
   const rules = rollout.rules();
   const input: StartInput = Object.assign(startInput(rollout), {
-    pods: rules.policy.waitForPods === true ? [...pods, ...otherPods] : pods,
+    pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
     freeSlots: free - waits.length,
     freeForPeople:
       chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,

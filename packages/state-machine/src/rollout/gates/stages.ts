@@ -2,6 +2,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
@@ -60,11 +61,11 @@ export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Pa
 export const stages: readonly Stage[] = [
   requests,
   repairs,
+  trial,
   turns,
   zones,
   podMarks,
   windows,
-  trial,
   restarts,
   pick,
   staging,
@@ -137,8 +138,11 @@ function illnesses(queue: Queue, seen: Observation) {
 /** A node whose pods can try the canary goes first, and alone. */
 function trial(queue: Queue, seen: Observation) {
   const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
-  const loaded = isTrial ? eligible(queue).filter(({ name }) => isTrial(name)) : [];
-  return loaded.length === 0 ? {} : { room: 1, loaded: new Set(loaded.map(({ node }) => node)) };
+  if (isTrial === undefined) return {};
+  const loaded = new Set(eligible(queue).flatMap(({ name, node }) => (isTrial(name) ? node : [])));
+  if (seen.progress.unproven === undefined || queue.repairs.length > 0) return loaded.size === 0 ? {} : { room: 1, loaded };
+  const blocker = blocked('CANARY_TRIAL', 'a pod that failed on an updated node has moved away, so the node that it runs on goes next');
+  return { room: 1, ...sift(queue, (node) => (loaded.has(node) ? undefined : (blocker as Blocker as BlockerOfPolicy))) };
 }
 
 function turns({ nodes, halt }: Queue, { context, progress }: Observation) {

@@ -1,6 +1,5 @@
 import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
-import { hasShownLife } from '../../node/heartbeats.js';
 import { problemConditionsOf, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import { readAs } from '../../objects/shape.js';
@@ -115,13 +114,12 @@ export const notReady = 'the node is not ready';
 /** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
 export function differences(
   { node: before, unready }: Baseline,
-  { name: nodeName, node, settings, marks: found }: RolloutNode,
+  { name: nodeName, node, settings }: RolloutNode,
   pods: readonly Pod[],
-  { rules: { isCompared, mayChange }, resourceSlices, heartbeats }: StartContext,
+  { rules: { isCompared, mayChange }, resourceSlices }: StartContext,
 ): readonly string[] {
   if (before === undefined || !isCompared) return [];
   if (!isReady(node)) return [notReady];
-  if (!hasShownLife(heartbeats, node, found)) return ['its kubelet has not renewed its Lease'];
   const drivers = before.drivers && draDevices(resourceSlices, nodeName);
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
   const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));

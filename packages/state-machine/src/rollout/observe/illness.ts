@@ -1,6 +1,6 @@
 // Which of the recently updated nodes are ill. While one is, no other node starts and the rollout does not end.
 import type { Pod } from '@gardener-inplace/api';
-import { isSilent } from '../../node/heartbeats.js';
+import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
 import { whyBeingRemoved } from '../../node/taints.js';
@@ -12,7 +12,7 @@ import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { crashedWithin, lastingNameOf, longestBackoff, rejectionProblem, startupAllowance } from './pods.js';
-import { judgedPods, type Tracking, worseIn } from './tracks.js';
+import { type Tracking, worseIn } from './tracks.js';
 import { belongsToNode, type Testimony, type Witnesses } from './witnesses.js';
 
 /** What is held against a recently updated node. Only the stage `failed` is an illness. */
@@ -101,7 +101,7 @@ function findingsOn(
   // A node is often worse for a moment after its update, until its own pods have started.
   const isSettled = wasIll || verdict?.isFailed === true || (!verdict?.isCheck && time - Date.parse(track?.since ?? '') > startupAllowance);
   if (verdict?.code === 'NODE_LOST') return [];
-  if (!isReady(node) || isSilent(heartbeats, name))
+  if (!isReady(node) || isDead(heartbeats, name))
     return isCompared && (verdict === undefined || isSettled) ? failed('the node is not ready') : [];
   // Without a memory of the last rollout, nothing tells its harm from older trouble.
   if (state === 'waiting' && track === undefined && !wasIll && !isStanding) return [];
@@ -110,7 +110,7 @@ function findingsOn(
     .filter(({ pod, stage }) => (isCompared || !belongsToNode(pod)) && (state !== 'waiting' || wasIll || stage === 'failed'));
   const worse = track?.state === 'waiting' && wasIll ? worseIn(context, witnesses, track, each)[0] : undefined;
   const startedAt = Date.parse(track?.startedAt ?? '');
-  const rejected = progress.canaries.includes(name) ? judgedPods(context, progress, name, track) : [];
+  const rejected = progress.canaries.includes(name) ? witnesses.judged(name, track) : [];
   const ofNode = [...failed(isSettled && verdict ? `it ${verdict.cause}` : worse), ...failed(rejectionProblem(rejected, startedAt, time))];
   return [...ofNode, ...testimonies];
 }

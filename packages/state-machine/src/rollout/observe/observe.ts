@@ -8,7 +8,7 @@ import type { StartContext } from '../types.js';
 import { type Health, observeHealth, oldNodes } from './illness.js';
 import { observeCanaries } from './soak.js';
 import { type Tracking, trackNodes } from './tracks.js';
-import { observeTrial } from './trial.js';
+import { observeTrial, observeUnproven } from './trial.js';
 import { witnessesOf } from './witnesses.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 
@@ -42,7 +42,9 @@ export function observe(given: StartContext): Observation {
   const tracking = trackNodes(given, base, earlier, witnessesOf(given, base, oldNodes(given, base, earlier)));
   const context = withVerdicts(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
-  const observed = { ...observeNodes(context, base), ill: health.ill, trial: observeTrial(given, base, health) };
+  const trial = observeTrial(given, base, health);
+  const unproven = trial?.outcome === base.trial?.outcome || trial === undefined ? observeUnproven(given, base, health) : undefined;
+  const observed = { ...observeNodes(context, base), ill: health.ill, trial, unproven };
   const progress = observeCanaries(context, observed, { ...tracking, ...health });
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];

@@ -9,7 +9,7 @@ import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { type Finding, type Health, illnessBlocker } from './illness.js';
 import { type Trouble, troublesOf } from './pods.js';
-import { judgedPods, type Tracking } from './tracks.js';
+import type { Tracking } from './tracks.js';
 import { probesAfter } from './verdicts.js';
 import { belongsToNode } from './witnesses.js';
 
@@ -83,7 +83,7 @@ function followTroubles(context: StartContext, progress: RolloutProgress, { trac
   const found = canaries.map((name) => {
     const track = tracks.get(name)!;
     const counts = (pod: Pod): boolean => !witnesses.isExcused(pod, 'fails') && witnesses.comparison(pod, 'restarts', track) !== undefined;
-    return { name, ...troublesOf(nodeNamed(name)!.node, judgedPods(context, progress, name, track), Date.parse(track.startedAt), counts) };
+    return { name, ...troublesOf(nodeNamed(name)!.node, witnesses.judged(name, track), Date.parse(track.startedAt), counts) };
   });
   const [missed] = found
     .flatMap(({ name, outage, others }, index) => {

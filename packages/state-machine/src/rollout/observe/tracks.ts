@@ -1,5 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { hasShownLife, isDead } from '../../node/heartbeats.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
@@ -8,7 +9,7 @@ import { hasSoaked, type RolloutProgress, type Track } from '../record/progress.
 import type { Verdict } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
-import { isActive, lastingNameOf, rejectionProblem, symptomOf } from './pods.js';
+import { isActive, rejectionProblem, symptomOf } from './pods.js';
 import { checkedBack, heldBack, type Outcome, probesAfter, verdictAt } from './verdicts.js';
 import type { Witnesses } from './witnesses.js';
 
@@ -119,20 +120,23 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   if (unchecked !== undefined) return unchecked;
   const isIll = (): boolean =>
     witnesses.against(name, track)[0]?.stage === 'failed' ||
-    rejectionProblem(judgedPods(context, progress, name, track), Date.parse(track.startedAt), context.time) !== undefined ||
+    rejectionProblem(witnesses.judged(name, track), Date.parse(track.startedAt), context.time) !== undefined ||
     probesAfter(context, track).some((probe) => probe.state === 'failed');
   return [{ ...present, state: !isReady(found.node) || (progress.canaries.includes(name) && isIll()) ? 'unhealthy' : 'back' }];
 }
 
 /** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
 export function worseIn(context: StartContext, witnesses: Witnesses, track: Track, found: RolloutNode): readonly string[] {
-  const [{ podsOn, rules, nodes, time }, { name, state, baseline }] = [context, track];
+  const [{ podsOn, rules, nodes, time, heartbeats }, { name, state, baseline }] = [context, track];
+  const wasWell = state === 'back' || state === 'unhealthy';
   const counts = (pod: Pod): boolean => {
     const { kind = 'fails', stage } = symptomOf(pod, time, found.node) ?? {};
     // Once the node has been well, a pod may be starting because its DaemonSet was changed.
-    const isDue = (state !== 'back' && state !== 'unhealthy') || !isActive(pod) || stage === 'failed';
+    const isDue = !wasWell || !isActive(pod) || stage === 'failed';
     return isDue && !isReady(pod) && !witnesses.isExcused(pod, kind, track);
   };
+  const isAlive = wasWell ? !isDead(heartbeats, name) : hasShownLife(heartbeats, found.node, found.marks);
+  if (!isAlive && rules.isCompared && baseline?.node !== undefined) return ['its kubelet has not renewed its Lease'];
   if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), context);
   const isDown = rules.isCompared && found.state === 'done' && !isReady(found.node);
   return isDown && nodes.every(({ state }) => state !== 'waiting') ? [notReady] : [];
@@ -164,12 +168,6 @@ function isMissed(
   // After a hibernation the pool has other nodes, and none of them needs the update.
   const others = nodes.filter((each) => each !== successor);
   return others.length === 0 || others.some(({ state }) => state !== 'done');
-}
-
-/** The pods on an updated node, without those that were broken before the update or that the policy lets change. */
-export function judgedPods({ podsOn, rules }: StartContext, { broken = [] }: RolloutProgress, name: string, track?: Track): readonly Pod[] {
-  const excused = new Set([...broken, ...(track?.baseline?.unready ?? [])]);
-  return podsOn(name).filter((pod) => !excused.has(lastingNameOf(pod)) && !rules.mayChange(lastingNameOf(pod)));
 }
 
 export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck }: Verdict): Blocker<Verdict['code']> {

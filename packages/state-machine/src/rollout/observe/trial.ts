@@ -3,6 +3,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { podsToDrain } from '../../drain/pods.js';
 import { hasOpenAttempt } from '../../node/history.js';
+import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
@@ -12,11 +13,13 @@ import type { RolloutProgress, Trial } from '../record/progress.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import type { Finding, Health } from './illness.js';
 import { drainStartOf } from './nodes.js';
-import { loadingAllowance, shouldBeReady } from './pods.js';
+import { loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
 import { belongsToNode, witnessKey } from './witnesses.js';
 
 /** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */
 const calmMilliseconds = 15_000;
+/** The replacement of a StatefulSet's pod is created only after the drain. */
+const longestTrial = loadingAllowance + startupAllowance;
 
 /** The ready pods that a drain moves to other nodes. */
 const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
@@ -30,12 +33,31 @@ export const movedPods = ({ findings }: Health): readonly Finding[] =>
   findings.filter(({ node, pod }) => node.state === 'done' && pod !== undefined && !belongsToNode(pod));
 
 /** Returns a function that says whether a node's drain would be the trial. Undefined if none is due. */
-export function dueTrial(context: StartContext, { trial, canaries }: RolloutProgress, health: Health) {
+export function dueTrial(context: StartContext, { trial, canaries, unproven }: RolloutProgress, health: Health) {
   // A canary's own drain tries the nodes of an earlier round, which says nothing about its update.
-  const isOver = trial?.outcome !== undefined && !canaries.includes(trial.node);
-  if (context.rules.canary === 0 || isOver || health.updated.every(({ node }) => isControlPlaneNode(node))) return undefined;
+  const isOver = trial?.outcome !== undefined && !canaries.includes(trial.node) && unproven === undefined;
+  if (context.rules.canary === 0 || isOver || health.updated.length === 0) return undefined;
   const tried = lazy(() => triedWorkloads(context, health));
-  return (name: string): boolean => witnessesOn(context, name).some((pod) => !tried().has(witnessKey(pod)));
+  const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
+  const isDue = (key: string): boolean => (unproven === undefined ? !tried().has(key) : key === unproven.witness);
+  return (name: string): boolean =>
+    (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) && witnessesOn(context, name).map(witnessKey).some(isDue);
+}
+
+/** A witness that has failed on an updated node is not disproved by moving away. Its node is the next to go, unless a person keeps it. */
+export function observeUnproven(context: StartContext, { unproven }: RolloutProgress, health: Health): RolloutProgress['unproven'] {
+  const { rules, nodes, podsOn, setAside, time, now } = context;
+  const failing = rules.canary === 0 ? undefined : movedPods(health).find(({ stage }) => stage === 'failed');
+  if (failing !== undefined) return { witness: witnessKey(failing.pod!) };
+  if (unproven === undefined || rules.canary === 0 || triedWorkloads(context, health).has(unproven.witness)) return undefined;
+  const { witness, missingSince = now } = unproven;
+  const isNext = ({ name, node, state }: RolloutNode): boolean =>
+    state === 'waiting' &&
+    !setAside?.has(name) &&
+    !holdBlocker(node, now) &&
+    podsOn(name).some((pod) => witnessKey(pod) === witness && isReady(pod));
+  if (nodes.some(isNext)) return { witness };
+  return time < Date.parse(missingSince) + startupAllowance ? { witness, missingSince } : undefined;
 }
 
 export function observeTrial(context: StartContext, { trial, wasReady }: RolloutProgress, health: Health): Trial | undefined {
@@ -48,7 +70,7 @@ export function observeTrial(context: StartContext, { trial, wasReady }: Rollout
   if (each.state !== 'done') {
     if (each.state === 'waiting' || podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length > 0) return { node };
     const isCalm = movedPods(health).length === 0;
-    const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + loadingAllowance;
+    const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, drainedAt, calmSince: isCalm ? calmSince : undefined };
   }
   return { node, outcome: [...triedWorkloads(context, health)].some((key) => own(wasReady, key) !== undefined) ? 'ran' : 'idle' };
@@ -56,7 +78,7 @@ export function observeTrial(context: StartContext, { trial, wasReady }: Rollout
 
 export function trialBlocker({ node, drainedAt, calmSince }: Trial, health: Health): Blocker<'CANARY_TRIAL'> {
   const [awaited] = movedPods(health);
-  const end = calmSince === undefined ? Date.parse(drainedAt ?? '') + loadingAllowance : Date.parse(calmSince) + calmMilliseconds;
+  const end = calmSince === undefined ? Date.parse(drainedAt ?? '') + longestTrial : Date.parse(calmSince) + calmMilliseconds;
   const detail = awaited === undefined ? '' : `: on ${awaited.node.name}, ${awaited.cause}`;
   return blocked('CANARY_TRIAL', `${node} goes alone, and is updated once its pods run on the updated nodes${detail}`, {
     until: Number.isNaN(end) ? undefined : timestamp(end),

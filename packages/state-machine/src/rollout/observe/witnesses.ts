@@ -1,9 +1,10 @@
 // Whether a pod's trouble is the version's fault. A workload testifies against an updated node if it fails there, and was well before or
-// is well on the pool's nodes without the update. Nodes outside the pool are left out, because nothing shows which version they have.
+// is well on the pool's nodes without the update. Nothing shows which version other nodes have, so their pods are only counted.
 import type { Pod } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
 import { fnv32a } from '../../objects/hash.js';
 import { controllerOf, countOf, groupBy, isReady, lazy, memoized, own, podName } from '../../objects/helpers.js';
+import { isRejected } from '../../objects/pod-status.js';
 import { day } from '../../objects/time.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -37,6 +38,8 @@ export interface Witnesses {
   comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
   /** The most serious first. */
   against(node: string, track?: Track): readonly Testimony[];
+  /** The pods on a node, without rejected ones that are excused. */
+  judged(node: string, track?: Track): readonly Pod[];
   /** What to remember when these nodes begin their updates. */
   remember(nodes: readonly string[]): Memory;
 }
@@ -47,11 +50,12 @@ const maximumCharacters = 10_000;
 
 export const belongsToNode = (pod: Pod): boolean => ['daemon-set', 'mirror'].includes(staysBecause(pod) ?? '');
 
+const revisionOf = ({ metadata }: Pod): string => metadata?.labels?.['controller-revision-hash'] ?? '';
+
 /** A StatefulSet keeps its name when its template changes, but another template is another witness. */
 function workloadName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
-  const { namespace = '', labels } = pod.metadata ?? {};
-  return kind === 'StatefulSet' ? `${namespace}/${name}@${labels?.['controller-revision-hash'] ?? ''}` : lastingNameOf(pod);
+  return kind === 'StatefulSet' ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}` : lastingNameOf(pod);
 }
 
 /** Letters first, so that no key is an integer and the order of the keys is kept. */
@@ -66,31 +70,39 @@ const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
 
 /** @param isOld whether a node is without the update */
 export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Memory, isOld: (node: string) => boolean): Witnesses {
-  const { members = context.nodes, nodeNamed, podsOn, rules, time } = context;
+  const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, time } = context;
   const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
   const symptom = (pod: Pod): Symptom | undefined => symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
-  const byOwner = lazy(() => groupBy(members.flatMap(({ name }) => podsOn(name)).filter(isActive), workloadOf));
+  const byOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
   const revisionsOf = memoized((owner: string) => groupBy(byOwner().get(owner) ?? [], workloadName));
   const peersOf = (pod: Pod): readonly Pod[] => revisionsOf(workloadOf(pod) ?? '').get(workloadName(pod)) ?? [pod];
   const has = (pod: Pod, kind: Kind): boolean => {
     if (kind === 'restarts') return crashedWithin(pod, day, time);
     const found = symptom(pod);
-    // A crash loop shows as ready between two crashes.
-    if (found === undefined || found.stage === 'starting') return crashedWithin(pod, longestBackoff, time);
-    return kind === 'unready' || found.kind === 'fails';
+    return found !== undefined && found.stage !== 'starting' && (kind === 'unready' || found.kind === 'fails');
   };
   const factsOf = memoized((peers: readonly Pod[]) => {
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
+    // A crash loop shows as ready between two crashes.
+    const well = old.find((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
+    const areLooping = old.every((pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time));
     // One broken replica must not excuse the others.
-    const troubles = kinds.filter((kind) => old.length > 0 && 2 * countOf(old, (pod) => has(pod, kind)) >= old.length);
-    return { troubles, ready: countOf(peers, isServing), well: old.find((pod) => isReady(pod) && !has(pod, 'fails')) };
+    const troubles = kinds.filter((kind) => old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length));
+    return { troubles, well, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
   });
   const known = new Set(broken);
+
+  /** A DaemonSet with a wrong image tag stops at its first pod, wherever that is. */
+  function hasWrongTag(pod: Pod): boolean {
+    const revisions = /Image/.test(symptom(pod)?.text ?? '') ? factsOf(peersOf(pod)).revisions : new Set();
+    return revisions.size > 0 && !revisions.has(revisionOf(pod));
+  }
 
   function isExcused(pod: Pod, kind: Kind, track?: Track): boolean {
     const name = lastingNameOf(pod);
     if (rules.mayChange(name) || known.has(podEntry(pod)) || track?.baseline?.unready.includes(name)) return true;
-    return known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`) || factsOf(peersOf(pod)).troubles.includes(kind);
+    if (known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`)) return true;
+    return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
   }
 
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
@@ -99,7 +111,7 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
     if (isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
     const [{ ready, well }, before] = [factsOf(peersOf(pod)), own(wasReady, witnessKey(pod))];
     if (well !== undefined && well !== pod) return 'its workload is well on nodes without the update';
-    if (before !== undefined) return `its workload had ${before} ready pods in the pool before the update, and has ${ready}`;
+    if (before !== undefined) return `its workload had ${before} ready pods before the update, and has ${ready}`;
     return belongsToNode(pod) ? 'it belongs to the node, and fails on no node without the update' : undefined;
   }
 
@@ -130,26 +142,30 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
 
   function remember(nodes: readonly string[]): Memory {
     const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Set(known)];
-    const isTroubled = (pod: Pod): boolean => kinds.some((kind) => has(pod, kind));
-    const isSound = memoized((peers: readonly Pod[]) => !peers.some(isTroubled));
-    for (const pod of nodes.flatMap(podsOn).filter(isActive)) {
-      const [peers, key] = [peersOf(pod), witnessKey(pod)];
-      const earlier = peers.every(isServing) ? 0 : (counts.get(key) ?? 0);
-      const isWitness = isReady(pod) && !belongsToNode(pod) && controllerOf(pod)?.kind !== 'Job';
+    const onNodes = nodes.flatMap(podsOn).filter(isActive);
+    for (const [pod, ...others] of groupBy(onNodes, workloadName).values()) {
+      const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
+      const isWitness = here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
+      const count = Math.max(peers.every(isServing) ? 0 : (counts.get(key) ?? 0), factsOf(peers).ready);
       if (isWitness) counts.delete(key);
-      if (isWitness) counts.set(key, Math.max(earlier, factsOf(peers).ready));
-      if (known.size > 0 && isSound(peers))
-        for (const entry of [podEntry(pod), ...kinds.map((kind) => workloadEntry(pod, kind))]) entries.delete(entry);
+      if (isWitness) counts.set(key, count);
+      for (const kind of kinds) if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) entries.delete(workloadEntry(pod!, kind));
       // What an earlier version has broken excuses nothing.
-      if (!isOld(nodeOf(pod))) continue;
-      if (symptom(pod) !== undefined && (belongsToNode(pod) || symptom(pod)?.stage !== 'starting')) entries.add(podEntry(pod));
+      const old = here.filter((each) => isOld(nodeOf(each)));
+      for (const each of old) {
+        const isDown = belongsToNode(each) ? symptom(each) !== undefined : lastingNameOf(each) === podName(each) && has(each, 'unready');
+        entries[isDown ? 'add' : 'delete'](podEntry(each));
+        if (has(each, 'restarts')) entries.add(workloadEntry(each, 'restarts'));
+      }
       // This drain lowers the number of ready pods, which must not make a standby testify.
-      for (const peer of isWitness ? peers : [])
+      for (const peer of isWitness && old.length > 0 ? peers : [])
         if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') entries.add(`${podName(peer)} unready`);
-      if (has(pod, 'restarts')) entries.add(workloadEntry(pod, 'restarts'));
     }
-    for (const pod of members.flatMap(({ name }) => (isOld(name) ? podsOn(name) : [])).filter(isTroubled))
+    const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
+    for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
+      if (hasWrongTag(pod)) entries.add(podEntry(pod));
       for (const kind of factsOf(peersOf(pod)).troubles) entries.add(workloadEntry(pod, kind));
+    }
     const newest = bounded([...entries].reverse(), maximumCharacters).toReversed();
     return {
       wasReady: counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumWorkloads)) : undefined,
@@ -157,5 +173,6 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
     };
   }
 
-  return { isExcused, comparison, against, remember };
+  const judged = (name: string, track?: Track) => podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
+  return { isExcused, comparison, against, judged, remember };
 }

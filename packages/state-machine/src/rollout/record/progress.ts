@@ -117,11 +117,13 @@ export interface RolloutProgress {
   readonly unseenSince?: string | undefined;
   /** Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps followed by a node or a kind of trouble. */
   readonly broken?: readonly string[] | undefined;
-  /** How many ready pods each workload had in the pool when an update disturbed it, by a hash of its name. */
+  /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
   readonly wasReady?: Readonly<Record<string, number>> | undefined;
   /** The nodes that have been seen ill, each with the time since when it seems well again, or an empty string. */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   readonly trial?: Trial | undefined;
+  /** A key of `wasReady` whose pod has failed on an updated node, and since when no waiting node has had a ready one. */
+  readonly unproven?: { readonly witness: string; readonly missingSince?: string | undefined } | undefined;
   readonly tracked?: readonly TrackedNode[] | undefined;
   /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
   readonly baselines?: readonly Baseline[] | undefined;
@@ -232,6 +234,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   wasReady: map(amount),
   ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
   trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle') }, ['node']),
+  unproven: object({ witness: text, missingSince: recent }, ['witness']),
   tracked: list(trackedNode),
   baselines: list(baselineShape),
   targets: map(text),

@@ -97,6 +97,14 @@ describe.each(every)('%s', (kind) => {
   });
 });
 
+it.each(every.filter((kind) => !kind.startsWith('manual')))('%s: a wrong clock at the first read does not restart the soak', (kind) => {
+  const pool = kinds[kind]({ soak: '10m' }, 4);
+  pool.update(first);
+  pool.after(5);
+  read(pool, first).after(0);
+  expect(read(later(pool, 5)).after(0)).toBe(2);
+});
+
 describe.each(driven)('%s', (kind) => {
   it('a success counts only after a renewal, although the Lease is not stale yet', () => {
     const pool = read(kinds[kind]({}, 4));
@@ -106,7 +114,7 @@ describe.each(driven)('%s', (kind) => {
     expect(read(pool).stateAfter(0)).toBe('away 2');
   });
 
-  it.each([[[first]], [[second, third, fourth]]])('a drain is not forced while %j are silent', (silent) => {
+  it.each([[[first]], [[second, third, fourth]]])('a drain is not forced while %j are silent, nor because they were', (silent) => {
     const pool = read(kinds[kind]({ onDrainTimeout: 'force', drainTimeout: '10m' }, 4));
     pool.pods = [podOf('ReplicaSet', 'web', first)];
     pool.refusal = () => 'no';
@@ -114,6 +122,8 @@ describe.each(driven)('%s', (kind) => {
     read(later(pool, 30), ...silent).after(0);
     expect(pool.pods).toHaveLength(1);
     read(pool).after(0);
+    expect(pool.pods).toHaveLength(1);
+    read(later(pool, 11)).after(0);
     expect(pool.pods).toHaveLength(0);
   });
 

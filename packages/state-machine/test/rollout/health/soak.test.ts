@@ -55,7 +55,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
   });
 
   it.each<[string, (pool: InstanceType<typeof Rollout>, isIll: boolean) => unknown]>([
-    ['a crash loop', (pool, isIll) => (pool.pods = isIll ? [app(backedOff(1))] : [])],
+    ['a crash loop', (pool, isIll) => (pool.pods = [app(isIll ? backedOff(1) : {})])],
     ['lost GPUs', (pool, isIll) => pool.change(first, gpus(isIll ? '0' : '8'))],
   ])('after the soak, %s on the canary holds back new starts without repeating it', (__, befall) => {
     const pool = new Rollout({ ...policy, maxUnavailable: 3 }, 6);

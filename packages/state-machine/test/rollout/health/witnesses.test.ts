@@ -15,10 +15,11 @@ const noImage = { ...pulling, containerStatuses: [{ state: { waiting: { reason: 
 const app = (name: string, node: string, status?: object) => podOf('ReplicaSet', name, node, status);
 const daemon = (node: string, status?: object) => podOf('DaemonSet', 'logs', node, status);
 const job = (name: string, status: object) => podOf('Job', name, first, status);
-const database = (revision: string, node: string, status?: object): Pod => {
-  const pod = podOf('StatefulSet', 'db', node, status);
-  return { ...pod, metadata: { ...pod.metadata, labels: { 'controller-revision-hash': revision } } };
-};
+const revised = (revision: string, pod: Pod): Pod => ({
+  ...pod,
+  metadata: { ...pod.metadata, labels: { 'controller-revision-hash': revision } },
+});
+const database = (revision: string, node: string, status?: object): Pod => revised(revision, podOf('StatefulSet', 'db', node, status));
 
 /** The pods are created now. */
 function land(pool: Rollout, ...pods: readonly Pod[]): Rollout {
@@ -46,7 +47,7 @@ describe.each(every)('%s', (kind) => {
   }
 
   it.each<[string, readonly Pod[], readonly Pod[], string]>([
-    ['crashes, and was well before', [app('web', first)], [app('web', first, crashing)], 'had 1 ready pods in the pool before the update'],
+    ['crashes, and was well before', [app('web', first)], [app('web', first, crashing)], 'had 1 ready pods before the update'],
     ['crashes, and is well on an old node', [app('web', third)], [app('web', first, crashing)], 'well on nodes without the update'],
     ['cannot pull its image', [app('web', first)], [app('web', first, noImage), app('api', first)], 'does not start (ImagePullBackOff)'],
     ['is unready, and has fewer ready pods', [app('web', first)], [app('web', first, unready), app('api', first)], 'is not ready'],
@@ -55,6 +56,18 @@ describe.each(every)('%s', (kind) => {
       [app('web', second), app('web', third), app('web', fourth, crashing)],
       [app('web', first, crashing)],
       'name apps/web under mayChange',
+    ],
+    [
+      'had one broken replica on the node itself',
+      [app('web', first, unready), app('web', second), app('web', third)],
+      [app('web', first, crashing)],
+      'is crash-looping',
+    ],
+    [
+      'crashed once shortly before',
+      [app('web', first, { containerStatuses: [exited(1, '2026-11-30T11:56:00Z')] }), app('web', third)],
+      [app('web', first, crashing)],
+      'is crash-looping',
     ],
     ['is a new DaemonSet', [], [daemon(first, crashing)], 'apps/logs'],
     ['is one of several that never start', [], [app('web', first, pulling), app('api', first, pulling)], 'no other workload starts'],
@@ -68,6 +81,12 @@ describe.each(every)('%s', (kind) => {
     ['crashed before', [app('web', first, crashing), app('web', third)], [app('web', first, crashing)]],
     ['crashes on old nodes too', [app('web', first), app('web', third)], [app('web', first, crashing), app('web', third, crashing)]],
     ['is unready, and has as many ready pods', [app('web', first)], [app('web', first, unready), app('web', third)]],
+    [
+      'has failed over to another pool',
+      [app('web', first), app('web', 'other', unready)],
+      [app('web', first, unready), app('web', 'other')],
+    ],
+    ['is a DaemonSet with a wrong new tag', [revised('1', daemon(third))], [revised('2', daemon(first, noImage))]],
     ['has a wrong image tag', [app('web-old', first)], [app('web-new', first, noImage), app('web-newer', first, noImage)]],
     ['is a StatefulSet with a wrong new tag', [database('1', first), database('1', third)], [database('2', first, noImage)]],
     ['is a failing CronJob, beside a wrong tag', [], [job('report-1', crashing), job('backup-1', crashing), app('web', first, noImage)]],
@@ -144,6 +163,15 @@ describe.each(automatic)('with a canary, %s', (kind) => {
     expect([pool.update(first), pool.after(10), pool.update(second), pool.after(9), pool.after(1)]).toEqual([1, 2, 2, 2, 4]);
   });
 
+  it('in a pool of control plane nodes, they try each other', () => {
+    const pool = kinds[kind](policy, 2);
+    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': '' } } });
+    pool.pods = [app('web', second)];
+    pool.update(first);
+    pool.after(10);
+    expect(pool.record()).toContain('trial');
+  });
+
   it('the first node with pods follows alone', () => {
     const pool = afterFirst(kind, [app('web', third)], policy);
     pool.after(0);
@@ -183,6 +211,17 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     expect([pool.state(), isOrdered(pool), pool.after(600)]).toEqual(['', false, 2]);
   });
 
+  it('is repeated with a witness that has moved away, and no other node goes meanwhile', () => {
+    const pool = drained(app('web', first, crashing));
+    pool.pods = [app('api', third), app('web', fourth, unready)];
+    expect(pool.after(1)).toBe(2);
+    becomes(pool, app('web', fourth));
+    pool.after(1);
+    expect(pool.started).toEqual([first, second, fourth]);
+    land(pool, app('web', first)).after(0);
+    expect(pool.after(1)).toBe(5);
+  });
+
   it('does not wait for a workload that was not ready', () => {
     const pool = drained(app('web', first), app('other', first, noImage));
     expect([pool.after(1), isOrdered(pool)]).toEqual([4, true]);
@@ -192,4 +231,11 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     const pool = drained();
     expect([pool.after(1), isOrdered(pool), pool.said()]).toEqual([4, true, expect.stringContaining('the canary ran no workload')]);
   });
+});
+
+it('a conductor stores its witnesses where the first conductors leave them alone', () => {
+  const pool = afterFirst('conductor', [app('web', first)]);
+  land(pool, app('web', first, crashing)).after(0);
+  const { progress, moreProgress } = JSON.parse(pool.record()) as { progress: string; moreProgress: object };
+  expect([/wasReady|"ill"/.test(progress), moreProgress]).toEqual([false, expect.objectContaining({ ill: { [first]: '' } })]);
 });
