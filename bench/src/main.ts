@@ -5,7 +5,7 @@ import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
-import { rolloutTimeRow, rolloutTimes } from './drains/rollout-time.js';
+import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './drains/rollout-time.js';
 import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
@@ -65,6 +65,7 @@ async function* rows(): AsyncGenerator<Row> {
   if (!values.smoke && isAsked(readRows.memory)) yield* serverMemory();
   if (Object.values(dumpRows).filter(isAsked).length > 0) yield* dumps(values.smoke);
   if (!values.smoke && isAsked(rolloutTimeRow)) yield* rolloutTimes();
+  if (!values.smoke && isAsked(totalWorkRow)) yield* timesAgainstWork();
   if (isAsked(evictionRows.simulated)) yield await simulatedEvictions();
   if (!values.smoke && isAsked(evictionRows.real)) yield* realEvictions();
   if (!values.smoke && isAsked('fleet')) yield* fleet();

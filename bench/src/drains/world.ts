@@ -42,8 +42,6 @@ export interface ModelBudget {
   readonly exists?: () => boolean;
 }
 
-const rebootMinutes = 8;
-
 const covers = ({ selector }: ModelBudget, pod: ModelPod): boolean =>
   (['app', 'role', 'home'] as const).every((key) => (selector[key] ?? pod[key]) === pod[key]);
 
@@ -55,6 +53,7 @@ export class World {
   pods: readonly ModelPod[] = [];
   /** How many large pods fit on a node. */
   room = Infinity;
+  rebootMinutes = (_name: string): number => 8;
   readonly store = new Store();
   readonly names: readonly string[];
   readonly budgets: ModelBudget[] = [];
@@ -140,7 +139,7 @@ export class World {
 
   reboot(name: string): void {
     for (const pod of this.podsOn(name)) this.kill(pod);
-    this.bootsAt.set(name, this.minute + rebootMinutes);
+    this.bootsAt.set(name, this.minute + this.rebootMinutes(name));
     this.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
   }
 
