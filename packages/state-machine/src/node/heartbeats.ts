@@ -4,7 +4,7 @@ import { type Input, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isReady, nameOf, own } from '../objects/helpers.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
 import { integer, object, readAs, text } from '../objects/shape.js';
-import { isMoment } from '../objects/time.js';
+import { isMoment, minute } from '../objects/time.js';
 import type { NodeMarks } from './marks.js';
 
 /** What successive reads have shown of one kubelet's Lease. Times are RFC 3339. */
@@ -73,6 +73,9 @@ export function isDead(heartbeats: Heartbeats | undefined, node: string): boolea
   return isSilent(heartbeats, node) && Date.parse(readAt) - Date.parse(seenAt) >= (usualSeconds / 2) * 1000;
 }
 
+/** A Lease that is still being renewed cannot be this much older than an update, unless the host's clock was set back in between. */
+const clockStep = 5 * minute;
+
 /**
  * Whether the kubelet is known to have run since the node's last update ended, or there is no Lease to tell. A boot ID other than the one
  * that the update began with shows that too, and saves waiting for a renewal.
@@ -83,5 +86,7 @@ export function hasShownLife(heartbeats: Heartbeats | undefined, node: Node, { a
   const { ended, bootID } = attempt ?? {};
   const hasBooted = (node.status?.nodeInfo?.bootID || bootID) !== bootID;
   const isLater = (time = ''): boolean => Date.parse(time) >= Date.parse(ended ?? '');
-  return !found.isSilent && (!isMoment(ended ?? '') || hasBooted || isLater(found.renewTime) || isLater(found.aliveAfter));
+  // The host dates the end and the renewal. Our own clock would take the last renewal of a host that is behind for a new one.
+  const wasSetBack = Date.parse(ended ?? '') - Date.parse(found.renewTime) > clockStep && isLater(found.aliveAfter);
+  return !found.isSilent && (!isMoment(ended ?? '') || hasBooted || isLater(found.renewTime) || wasSetBack);
 }

@@ -1,7 +1,8 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
-import { attemptPatch, type Heartbeats, observeLeases, readiness } from '../../../src/index.js';
+import { attemptPatch, type Heartbeats, observeLeases, readiness, readMarks } from '../../../src/index.js';
+import { hasShownLife } from '../../../src/node/heartbeats.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { first, fourth, podOf, ready, type Rollout, second, third } from './rollouts.js';
 
@@ -55,6 +56,21 @@ describe('observeLeases', () => {
     for (const [read, renewed] of reads)
       found = observeLeases([{ metadata: { name: 'a' }, spec: { renewTime: at(renewed) } }], [node], found, at(read));
     expect(found?.['a']?.isSilent).toBe(isSilent);
+  });
+
+  it.each([
+    ['is right, and has renewed since', 20, 22, true],
+    ['is right, and has not', 20, 10, false],
+    ['is behind, and has renewed since', 20 - hour, 22 - hour, true],
+    ['is behind, and has not', 20 - hour, 10 - hour, false],
+    ['is ahead, and has renewed since', 20 + hour, 22 + hour, true],
+    ['is ahead, and has not', 20 + hour, 10 + hour, false],
+    ['was set back after the update', 10, 22 - hour, true],
+  ])('only a renewal after the update shows life, on a host whose clock %s', (_, ended, renewed, isAlive) => {
+    const observe = (read: number, renewal: number, before?: Heartbeats) =>
+      observeLeases([{ metadata: { name: 'a' }, spec: { renewTime: at(renewal) } }], [node], before, at(read));
+    const attempt = { bootID: 'boot-1', started: at(ended - 60).toISOString(), ended: at(ended).toISOString() };
+    expect(hasShownLife(observe(25, renewed, observe(10, renewed - 10)), node, { ...readMarks(node), attempt })).toBe(isAlive);
   });
 
   it('leaves out malformed Leases and those without a Ready node, and takes one without a time for stale', () => {
