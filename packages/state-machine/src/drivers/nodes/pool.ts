@@ -68,7 +68,7 @@ const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly strin
     : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
 
 const notSelected = (node: string): Blocker =>
-  blocked('NO_REPORT', `the pool no longer selects ${node}, which its update has left unwell`, {
+  blocked('NO_REPORT', `the pool no longer selects ${node}, which its update has left unwell or unproven`, {
     help: 'correct spec.nodeSelector or the labels of the node, or set it aside',
   });
 
@@ -86,9 +86,11 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
   // An overlap must not erase what an update has done to a node.
   const leftAlone = new Set([...contested].filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
+  // A selector that selects nothing is probably mistyped, and must not cost an updated node its baseline and its soak.
+  const isUnproven = (node: Node): boolean => selected.length === 0 && tracked.has(nameOf(node)) && readMarks(node).attempt !== undefined;
   const isKept = (node: Node): boolean =>
-    unwell.has(nameOf(node)) && !setAside.has(nameOf(node)) && !pools.some((each) => selectsNode(each, node));
-  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(unwell.size > 0 ? all.filter(isKept) : [])];
+    (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !pools.some((each) => selectsNode(each, node));
+  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
   const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion };
   const answers = new Map(
     selected.map((node) => [nameOf(node), contested.has(node) ? overlapOn(node, pools) : answerOf(node, wanted, now)]),

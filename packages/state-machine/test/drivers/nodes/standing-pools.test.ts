@@ -45,6 +45,12 @@ it('a node that is worse stays so through a typo in the selector', () => {
   expect([cluster.away(), cluster.waitsFor('a'), cluster.patch('a', gpus(8)).finish()]).toEqual(['', 'NODE_WORSE', ['b', 'c']]);
 });
 
+it('a canary keeps its baseline through a typo in the selector', () => {
+  const cluster = new Cluster('abc', { policy: { ...policy, soak: '10m' } }).patch('a', gpus(8)).report('abc', 'outdated').settle();
+  cluster.update('a').settle(1).apply(typo).settle(2).patch('a', gpus(0)).apply(right).settle(30);
+  expect([cluster.away(), cluster.waitsFor('a')]).toEqual(['', 'NODE_WORSE']);
+});
+
 it('a failed node that moves to another pool stays failed, and a retry hands it over', () => {
   const cluster = failed().apply({}, 'other').patch('a', label('pool', 'other')).report('a', 'outdated').settle(5);
   expect(cluster.inPhase('Failed')).toBe('a');
