@@ -1,4 +1,4 @@
-import { describe, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
 import { play } from './play.js';
 import { storyOf, versions } from './story.js';
 
@@ -10,12 +10,22 @@ const cases = Array.from({ length: count }, (_, index) => {
   return [isBad ? 'stops at the canary' : 'finishes', name, first + index] as const;
 });
 
+const isInSample = (seed: number): boolean => seed % 3 === 1;
+
+it('the default seeds have every kind of story', () => {
+  const stories = versions.map((_, seed) => storyOf(seed));
+  const [good, sample] = [stories.filter(({ version }) => !version.isBad), stories.filter((_, seed) => isInSample(seed))];
+  expect(new Set(good.flatMap(({ noise }) => noise.map(({ kind }) => kind))).size).toBe(6);
+  expect(new Set(sample.flatMap(({ edit }) => edit?.kind ?? [])).size).toBe(3);
+  expect([good.some(({ isQuick }) => isQuick), sample.some(({ asksAt }) => asksAt.length > 1)]).toEqual([true, true]);
+});
+
 describe.each(['controller', 'conductor', 'InPlacePool'] as const)(
   'despite kills, outages, deleted nodes and wrong clocks, the %s',
   (planner) => {
     // InPlacePools have the controller's loop and gates, so a sample is enough unless seeds were asked for.
     const isSampled = planner === 'InPlacePool' && (process.env['ROLLOUT_SEED'] ?? process.env['ROLLOUT_SEEDS']) === undefined;
-    it.each(cases.filter(([, , seed]) => !isSampled || seed % 3 === 1))(
+    it.each(cases.filter(([, , seed]) => !isSampled || isInSample(seed)))(
       '%s if the new version %s (seed %i)',
       async (_outcome, _name, seed) => {
         const story = storyOf(seed);

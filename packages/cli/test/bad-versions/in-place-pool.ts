@@ -19,9 +19,15 @@ export function verdictOf(pool: InPlacePool | undefined): readonly [string, bool
 }
 
 /** The simulated agents know no InPlacePool, so this answers `upToDate` for them. A host that is down says nothing. */
-export async function reportHost(client: KubeClient, node: Node, pools: readonly InPlacePool[], host: HostFacts, now: number) {
+export async function reportHost(
+  client: KubeClient,
+  node: Node,
+  pools: readonly InPlacePool[],
+  host: HostFacts & { readonly hasAsked: boolean },
+  now: number,
+) {
   const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
-  const state = host.osImage === newImage ? 'up-to-date' : 'outdated';
+  const state = host.osImage === newImage || !host.hasAsked ? 'up-to-date' : 'outdated';
   if (revision === undefined || !host.isUp || (last?.revision === revision && last.state === state)) return;
   const body = { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: new Date(now) }) } } };
   await client.patch(resources.nodes, { name: node.metadata!.name! }, { type: 'merge', body }).catch((error: unknown) => {

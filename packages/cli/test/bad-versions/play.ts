@@ -2,11 +2,11 @@ import { type InPlacePool, type Machine, type MachineDeployment, marks, type Nod
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/state-machine';
 import { startEndpoint } from './endpoint.js';
-import { verdictOf } from './in-place-pool.js';
+import { inPlacePool, plainLabels, verdictOf } from './in-place-pool.js';
 import { createJudge, type Judge } from './judge.js';
 import { deployment, namespace, type Planner, type Pool, poolName, startPool } from './pool.js';
 import { conductor, controller, inPlacePools, readLease, send, supervise, type Troubles } from './programs.js';
-import { type Disturbance, minute, newImage, soakMinutes, type Story } from './story.js';
+import { type Disturbance, type Edit, minute, newImage, soakMinutes, type Story } from './story.js';
 
 interface Run {
   readonly planner: Planner;
@@ -15,6 +15,12 @@ interface Run {
   readonly troubles: Troubles;
   /** Nodes that were deleted after their update, or with their Machine. */
   readonly replaced: Set<string>;
+}
+
+interface Step {
+  /** In minutes from the change of the pool. */
+  readonly at: number;
+  run(): Promise<void>;
 }
 
 const recoveryMinutes = 5;
@@ -105,6 +111,41 @@ async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
   }
 }
 
+/** What happens to the InPlacePool, and at which minute. */
+function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly Step[] {
+  const step = (at: number, text: string, write: () => Promise<unknown>): Step => ({
+    at,
+    run: async () => {
+      judge.note(text);
+      await write();
+      await pool.reportHosts();
+    },
+  });
+  const patch = (spec: object) => pool.client.patch(resources.inPlacePools, { name: poolName }, { type: 'merge', body: { spec } });
+  const { kind, at } = edit;
+  if (kind === 'add a flag') return [step(at, kind, () => (judge.seeEdit(kind), patch({ apply: ['update', '--verbose'] })))];
+  if (kind === 'mistype the selector')
+    return [
+      step(at, kind, () => patch({ nodeSelector: { matchLabels: { pool: 'gup' } } })),
+      step(at + edit.minutes, 'correct the selector', () => patch({ nodeSelector: { matchLabels: plainLabels } })),
+    ];
+  return [
+    step(at, kind, () => (judge.seeEdit(kind), pool.client.delete(resources.inPlacePools, { name: poolName }))),
+    step(at + edit.minutes, 'create the pool again', () => pool.client.create(resources.inPlacePools, inPlacePool(policy))),
+  ];
+}
+
+/**
+ * Limit: a DaemonSet that fails on updated nodes is excused only by a node without the update. If the last of those was started before
+ * the tag went wrong, the rollout rightly waits until the tag is corrected.
+ */
+function correctBlamedTag({ pool, judge }: Run, { noise }: Story): void {
+  const wrong = noise.find(({ kind }) => kind === 'wrong tag in a DaemonSet');
+  const isAnyOld = pool.names.some((node) => hasNode(pool, node) && !judge.started.includes(node));
+  if (wrong === undefined || !('at' in wrong) || isAnyOld || judge.hasStartedAfter(wrong.at)) return;
+  if (pool.noise.correctTag()) judge.note('the tag of the DaemonSet is corrected');
+}
+
 /** What an operator does. Without Machines, a planner cannot vouch for a new Node that has the name of an updated one. */
 async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promise<void> {
   for (const node of pool.names) {
@@ -128,10 +169,11 @@ async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promi
 }
 
 /** Plays a story. Resolves with the property that was broken, if any, and with what happened. */
-export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 'violation' | 'log'>> {
+export async function play(planner: Planner, drawn: Story): Promise<Pick<Judge, 'violation' | 'log'>> {
+  const story = planner === 'InPlacePool' ? drawn : { ...drawn, asksAt: [], edit: undefined };
   let changedAt = 0;
   const elapsed = (): number => pool.time.clock.monotonic() - changedAt;
-  const judge = createJudge(story, elapsed);
+  const judge = createJudge(story, planner !== 'conductor', elapsed);
   const pool = await startPool(story, planner, judge.seeHost);
   const endpoint = story.version.check && (await startEndpoint(story, pool, judge));
   const policy: PoolPolicy = {
@@ -149,8 +191,8 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
   let isSuccess = false;
   const report = (text: string, isDone: boolean): void => {
     if (text !== status) judge.note(`${planner}: ${text}`);
+    if (isDone) judge.seeSuccess(!isSuccess);
     [status, isSuccess] = [text, isDone];
-    if (isDone) judge.seeSuccess();
   };
   let explained = '';
   const explainPool = (): void => {
@@ -161,9 +203,9 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
     const { isComplete, selection, failed } = explain(objectsOf(pool), policy, new Date(pool.time.clock.now()).toISOString());
     report(isComplete ? 'complete' : `${selection ?? 'in progress'}; ${failed} failed`, isComplete);
   };
-  const runTo = async (minutes: number, isOver = () => false): Promise<void> => {
+  const runTo = async (minutes: number, isOver = () => false, isJudged = true): Promise<void> => {
     const timer = pool.time.clock.startTimer(minutes * minute - elapsed(), () => undefined);
-    await pool.time.runUntil(() => (explainPool(), judge.violation !== undefined || elapsed() >= minutes * minute || isOver()));
+    await pool.time.runUntil(() => (isJudged && explainPool(), judge.violation !== undefined || elapsed() >= minutes * minute || isOver()));
     timer.cancel();
   };
 
@@ -172,6 +214,7 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
     const first = planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
     let troubles = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);
     await pool.time.runUntil(pool.isServing);
+    if (pool.noise.prepare()) await runTo(elapsed() / minute + 1, undefined, false);
     changedAt = pool.time.clock.monotonic();
     pool.cluster.onWrite(judge.seeWrite);
     pool.cluster.onRequest((request) => {
@@ -179,20 +222,33 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
       if (judge.violation !== undefined) pool.abort();
     });
     await pool.change(policy);
+    pool.noise.start();
     if (planner === 'conductor') {
       await pool.time.runUntil(() => objectsOf(pool).nodes.every(({ metadata }) => metadata?.labels?.[marks.candidate]));
-      const program = conductor(policy, endpoint, ({ state, blocker }) => report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'));
+      const program = conductor(policy, endpoint, story.isQuick, ({ state, blocker }) =>
+        report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'),
+      );
       troubles = supervise(pool, program, story.minutesAhead);
     }
     const run: Run = { planner, pool, judge, troubles, replaced: new Set() };
-    let calm = story.rebootMinutes + story.showsAfter;
-    for (const { at, ...disturbance } of story.disturbances) {
-      await runTo(at);
-      if (judge.violation === undefined && (await disturb(run, disturbance))) judge.note(JSON.stringify(disturbance));
-      calm = Math.max(calm, at + ('minutes' in disturbance ? disturbance.minutes + 3 : 0));
+    const firstAsk = story.asksAt.length > 0 ? Math.min(...story.asksAt) : 0;
+    let calm = Math.max(0, ...story.asksAt) + story.rebootMinutes + story.showsAfter;
+    const steps = story.disturbances.map(({ at, ...disturbance }): Step => ({
+      at: firstAsk + at,
+      run: async () => {
+        if (await disturb(run, disturbance)) judge.note(JSON.stringify(disturbance));
+        calm = Math.max(calm, firstAsk + at + ('minutes' in disturbance ? disturbance.minutes + 3 : 0));
+      },
+    }));
+    for (const step of [...steps, ...(story.edit ? stepsOf(run, story.edit, policy) : [])].toSorted((a, b) => a.at - b.at)) {
+      await runTo(step.at);
+      if (judge.violation === undefined) await step.run();
+      calm = Math.max(calm, step.at);
     }
     if (story.version.isBad) {
-      await runTo(calm + story.rebootMinutes + 2 * soakMinutes + recoveryMinutes);
+      // A pod that is not ready has 30 minutes to load.
+      await runTo(calm + story.rebootMinutes + 2 * soakMinutes + recoveryMinutes + (story.version.needsLoad ? 30 : 0));
+      judge.seeEnd();
       // A planner that never starts anything would pass too.
       return { log: judge.log, violation: judge.violation ?? (judge.started.length > 0 ? undefined : 'no node was started') };
     }
@@ -202,6 +258,7 @@ export async function play(planner: Planner, story: Story): Promise<Pick<Judge, 
       (isSuccess || (story.waitForPods && pool.images().length === 0)) && pool.images().every((image) => image === newImage);
     for (let minutes = calm; minutes < calm + 180 && !isFinished() && judge.violation === undefined; minutes += 10) {
       await setLostNodesAside(run);
+      correctBlamedTag(run, story);
       await runTo(minutes + 10, isFinished);
     }
     return { log: judge.log, violation: judge.violation ?? (isFinished() ? undefined : 'a good version did not finish') };

@@ -4,6 +4,7 @@ import * as simulation from '@gardener-inplace/simulation';
 import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { inPlacePool, plainLabels, reportHost } from './in-place-pool.js';
+import { createNoise, type Noises, workload } from './noise.js';
 import { minute, newImage, oldFacts, type Story } from './story.js';
 
 export type Planner = 'controller' | 'conductor' | 'InPlacePool';
@@ -22,9 +23,12 @@ export interface Pool {
   readonly names: readonly string[];
   readonly signal: AbortSignal;
   list<T>(resource: ResourceType): readonly T[];
+  readonly noise: Noises;
   isServing(): boolean;
   /** Asks for the story's version. From now on, new machines boot it too. Only an InPlacePool stores the policy. */
   change(policy: PoolPolicy): Promise<void>;
+  /** Lets the hosts answer the InPlacePool as it is now. */
+  reportHosts(): Promise<void>;
   /** The host breaks for good, and its Node is deleted. */
   lose(node: string): void;
   hasHost(node: string): boolean;
@@ -38,18 +42,6 @@ export interface Pool {
 }
 
 export const ahead = (clock: Clock, minutes: () => number): Clock => ({ ...clock, now: () => clock.now() + minutes() * minute });
-
-const workload = (name: string, replicas?: number) => ({
-  metadata: { namespace: 'default', name },
-  spec: {
-    replicas,
-    selector: { matchLabels: { app: name } },
-    template: {
-      metadata: { labels: { app: name } },
-      spec: { tolerations: [{ key: 'dedicated', operator: 'Exists' }], containers: [{ name: 'main', image: 'registry.example/app:1' }] },
-    },
-  },
-});
 
 const machineDeployment = ({ nodes, maxUnavailable }: Story, orchestrationType: 'Auto' | 'Manual') => ({
   metadata: { ...deployment, labels: { [marks.pool]: poolName } },
@@ -81,7 +73,7 @@ function withWatchdog(host: simulation.MemoryHost, clock: Clock, milliseconds: n
   return { ...host, reboot };
 }
 
-/** `onHost` gets the facts of a node's host whenever they change. */
+/** `onHost` gets the facts of a node's host whenever they change. A host without a running kubelet counts as down. */
 export async function startPool(
   story: Story,
   planner: Planner,
@@ -96,17 +88,35 @@ export async function startPool(
   const { signal } = stopping;
   const options = { client, log: silentLogger, clock };
   const onHosts = { ...options, clock: ahead(clock, () => story.hostMinutesAhead) };
-  const kubelets = simulation.startKubelets({ ...onHosts, leases: 'none' }, signal);
+  const noise = createNoise(story.noise, { cluster, clock, wake: (node) => kubelets.restart(node) });
+  const liveness = story.isQuick ? { tellsDown: false } : { leases: 'none' as const };
+  const kubelets = simulation.startKubelets({ ...onHosts, ...liveness, client: noise.pulling(client) }, signal);
   const hosts = new Map<string, simulation.MemoryHost>();
   const boot = bootOf(story);
   const hasMachines = planner !== 'InPlacePool';
   const list = <T>(resource: ResourceType) => cluster.store.list(resource) as unknown as readonly T[];
   let isChanged = false;
+  const unasked = new Set(story.asksAt.map((_, index) => `node-${index}`));
+  const forKubelet = (host: simulation.MemoryHost): simulation.Host => ({
+    ...host,
+    facts: async () => {
+      const facts = await host.facts();
+      const isUp = facts.isUp && !(story.version.stopsKubelet && facts.osImage === newImage);
+      return { ...facts, isUp, podBehavior: noise.behavior(facts.podBehavior) };
+    },
+  });
 
   const report = async (name: string): Promise<void> => {
     const facts = hasMachines ? undefined : await hosts.get(name)?.facts();
     const node = facts && (cluster.store.get(resources.nodes, { name }) as Node | undefined);
-    if (node && !signal.aborted) await reportHost(client, node, list<InPlacePool>(resources.inPlacePools), facts, onHosts.clock.now());
+    if (!node || signal.aborted) return;
+    await reportHost(
+      client,
+      node,
+      list<InPlacePool>(resources.inPlacePools),
+      { ...facts, hasAsked: !unasked.has(name) },
+      onHosts.clock.now(),
+    );
   };
   cluster.onWrite(({ resource, name, before }) => void (resource.kind === 'Node' && before === undefined && running.push(report(name))));
 
@@ -114,7 +124,12 @@ export async function startPool(
     const plain = simulation.memoryHost({ ...oldFacts, isUp: !isChanged });
     const host = story.version.bootsAgain ? withWatchdog(plain, clock, (story.showsAfter + 5) * minute) : plain;
     hosts.set(name, host);
-    host.onChange?.(() => void host.facts().then((facts) => hosts.get(name) === host && onHost(name, facts)));
+    host.onChange?.(
+      () =>
+        void forKubelet(host)
+          .facts()
+          .then((facts) => hosts.get(name) === host && onHost(name, facts)),
+    );
     host.onChange?.(() => void running.push(report(name)));
     if (isChanged) void host.reboot({ ...boot, clock, signal });
     return host;
@@ -126,7 +141,7 @@ export async function startPool(
   const names = Array.from({ length: story.nodes }, (_, index) => `node-${index}`);
   const inventory = names.map((name): simulation.Server => ({
     node: { metadata: { name, labels: { [marks.pool]: poolName } } },
-    boot: async (node) => kubelets.join(node, hosts.get(name) ?? newHost(name)),
+    boot: async (node) => kubelets.join(node, forKubelet(hosts.get(name) ?? newHost(name))),
     release: async () => switchOff(name),
   }));
   const update = () => ({ ...boot.facts, ...(boot.later && { later: boot.later }) });
@@ -147,10 +162,14 @@ export async function startPool(
   for (const name of ['old', 'new']) cluster.store.put(resources.machineClasses, { metadata: { namespace, name }, nodeTemplate: {} });
   if (hasMachines)
     await client.create(resources.machineDeployments, machineDeployment(story, planner === 'controller' ? 'Auto' : 'Manual'));
-  else for (const name of names) kubelets.join({ metadata: { name, labels: plainLabels } }, newHost(name));
+  else for (const name of names) kubelets.join({ metadata: { name, labels: plainLabels } }, forKubelet(newHost(name)));
   await client.create(resources.daemonSets, workload('device-plugin'));
-  await client.create(resources.deployments, workload('web', 2));
+  await client.create(resources.deployments, workload('web', story.replicas));
 
+  const reportHosts = async (): Promise<void> => {
+    for (const name of names) await report(name);
+  };
+  const ask = (name: string): void => void (unasked.delete(name) && running.push(report(name)));
   const isReady = ({ status }: Node | Pod) => status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True');
   return {
     time,
@@ -159,13 +178,17 @@ export async function startPool(
     names,
     signal,
     list,
-    isServing: () => list<Pod>(resources.pods).filter(isReady).length === story.nodes + 2,
+    noise,
+    reportHosts,
+    isServing: () =>
+      list<Pod>(resources.pods).filter(isReady).length === story.nodes + story.replicas &&
+      (!story.isQuick || names.every((name) => cluster.store.get(resources.leases, { namespace: 'kube-node-lease', name }))),
     change: async (policy) => {
       isChanged = true;
       if (!hasMachines) {
         await client.create(resources.inPlacePools, inPlacePool(policy));
-        for (const name of names) await report(name);
-        return;
+        story.asksAt.forEach((at, index) => clock.startTimer(at * minute, () => ask(names[index]!)));
+        return reportHosts();
       }
       const body = { spec: { template: { spec: { class: { name: 'new' } } } } };
       await client.patch(resources.machineDeployments, deployment, { type: 'merge', body });

@@ -17,6 +17,8 @@ import {
   type CallAnswer,
   conductorLease,
   type ConductorPlan,
+  type Heartbeats,
+  observeLeases,
   planConductor,
   type PoolPolicy,
   type Write,
@@ -125,7 +127,7 @@ export const readLease = (client: KubeClient): Promise<KubeObject | undefined> =
 
 /** The loop that `planConductor` asks of its callers, like that of `roll --follow`: pods come from a cache unless a plan relies on them. */
 export const conductor =
-  (policy: PoolPolicy, endpoint: Endpoint | undefined, onPlan: (plan: ConductorPlan) => void): Program =>
+  (policy: PoolPolicy, endpoint: Endpoint | undefined, hasLeases: boolean, onPlan: (plan: ConductorPlan) => void): Program =>
   async (client, clock, signal) => {
     const liveNodes = async () => (await client.list<Node>(resources.nodes)).items;
     // Like `roll`, give up at once if the API server is away at the start.
@@ -144,9 +146,15 @@ export const conductor =
       const isOk = kind === 'hook' || (await endpoint!.check(node));
       return [id, { isOk, detail: isOk ? 'passed' : 'failed', at: new Date(clock.now()).toISOString() }];
     };
+    let heartbeats: Heartbeats | undefined;
     const pass = async (isAfterGap: boolean): Promise<ConductorPlan> => {
       const lease = await readLease(client);
-      const snapshot = { pool: poolName, lease, nodes: await liveNodes(), budgets: [], answers, ...(isAfterGap && { isAfterGap }) };
+      const members = await liveNodes();
+      if (hasLeases) {
+        const { items } = await client.list(resources.leases, { namespace: 'kube-node-lease' });
+        heartbeats = observeLeases(items, members, heartbeats, new Date(clock.now()));
+      }
+      const snapshot = { pool: poolName, lease, nodes: members, budgets: [], answers, heartbeats, ...(isAfterGap && { isAfterGap }) };
       const decide = (known: readonly Pod[]) => planConductor({ ...snapshot, pods: known }, policy, new Date(clock.now()));
       let plan = decide(pods.list());
       const { reliesOn = [] } = plan;
@@ -160,7 +168,7 @@ export const conductor =
     };
     for (let isAfterGap = true; !signal.aborted;) {
       changed = new AbortController();
-      let wait = minute;
+      let wait = hasLeases ? minute / 2 : minute;
       try {
         const plan = await pass(isAfterGap);
         isAfterGap = false;

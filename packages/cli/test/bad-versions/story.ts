@@ -11,6 +11,12 @@ export interface Version {
   readonly facts: Partial<HostFacts>;
   /** A host that has died boots again, only to die once more. */
   readonly bootsAgain?: true;
+  /** After a quick reboot the agent reports success, but the kubelet never starts. */
+  readonly stopsKubelet?: true;
+  /** Only the pods of the Deployment `web` show the fault, so an empty node looks well. */
+  readonly needsLoad?: true;
+  /** Those pods run, and fail only their readiness probe. */
+  readonly isMerelyUnready?: true;
   /** The policy has a check and hooks. This is what the check does, so many minutes after a host has booted the version. */
   readonly check?: (minutes: number, showsAfter: number) => 'passes' | 'fails' | 'hangs';
 }
@@ -30,9 +36,11 @@ const tainted = (effect: 'NoSchedule' | 'NoExecute' | 'PreferNoSchedule') => ({
   taints: [...oldFacts.taints, { key: 'example.com/unhealthy', effect }],
 });
 const reporting = (type: string) => ({ conditions: { ...oldFacts.conditions, [type]: true } });
-const daemon = (behavior: 'unready' | 'crash-looping' | 'completing') => ({
-  podBehavior: ({ metadata }: Pod) => (metadata?.labels?.['app'] === 'device-plugin' ? behavior : 'healthy'),
+export const appOf = (pod: Pod | undefined): string | undefined => pod?.metadata?.labels?.['app'];
+const affecting = (app: string) => (behavior: 'unready' | 'crash-looping' | 'completing') => ({
+  podBehavior: (pod: Pod) => (appOf(pod) === app ? behavior : 'healthy'),
 });
+const [daemon, application] = [affecting('device-plugin'), affecting('web')];
 
 const bad = (name: string, facts: Version['facts']): Version => ({ name, isBad: true, facts });
 const good = (name: string, facts: Version['facts']): Version => ({ name, isBad: false, facts });
@@ -56,7 +64,23 @@ export const versions: readonly Version[] = [
   { ...bad('makes a check hang', {}), check: (minutes, showsAfter) => (minutes < showsAfter ? 'passes' : 'hangs') },
   { ...bad('makes a check flap', {}), check: (minutes) => (minutes % 3 < 2 ? 'passes' : 'fails') },
   { ...good('passes a check after a while', {}), check: (minutes) => (minutes < 1 ? 'hangs' : minutes < 3 ? 'fails' : 'passes') },
+  { ...bad('stops its kubelet', {}), stopsKubelet: true },
+  { ...bad('leaves an application unready', application('unready')), needsLoad: true, isMerelyUnready: true },
+  { ...bad('crashes an application', application('crash-looping')), needsLoad: true },
 ];
+
+/** What goes wrong in the cluster whatever the version. `at` is in minutes from the change of the pool. */
+export type Noise =
+  | { readonly kind: 'old crash'; readonly replicas: number }
+  | { readonly kind: 'restarting DaemonSet' }
+  | { readonly kind: 'failing CronJob'; readonly at: number; readonly everyMinutes: number }
+  | { readonly kind: 'slow loader'; readonly minutes: number }
+  | { readonly kind: 'wrong tag in a Deployment' | 'wrong tag in a DaemonSet'; readonly at: number };
+
+/** Of an InPlacePool. A typo is corrected, and a deleted pool is created again, after `minutes`. */
+export type Edit =
+  | { readonly kind: 'add a flag'; readonly at: number }
+  | { readonly kind: 'mistype the selector' | 'delete the pool'; readonly at: number; readonly minutes: number };
 
 /** The last four apply to the node that was started last, and do nothing unless it is in the state that they name. */
 export type Disturbance =
@@ -78,6 +102,10 @@ export interface Story {
   readonly maxUnavailable: number;
   readonly waitForPods: boolean;
   readonly rebootMinutes: number;
+  /** The Node stays Ready throughout a reboot. Only these stories have Leases, because renewals take most of a story's time. */
+  readonly isQuick: boolean;
+  /** Of the Deployment `web`. */
+  readonly replicas: number;
   readonly version: Version;
   /** Minutes from the boot until the version shows what it does. Always less than the soak. */
   readonly showsAfter: number;
@@ -87,6 +115,10 @@ export interface Story {
   readonly hostMinutesAhead: number;
   /** In order; `at` is in minutes from the change of the pool. */
   readonly disturbances: readonly (Disturbance & { readonly at: number })[];
+  readonly noise: readonly Noise[];
+  /** For an InPlacePool: the minute from which each host says that it is outdated. Empty if all do so at once. */
+  readonly asksAt: readonly number[];
+  readonly edit: Edit | undefined;
 }
 
 /** mulberry32 */
@@ -100,18 +132,54 @@ function randomFrom(seed: number): () => number {
   };
 }
 
-export function storyOf(seed: number): Story {
+function diceFrom(seed: number) {
   const random = randomFrom(seed);
   const between = (least: number, most: number): number => least + Math.floor(random() * (most - least + 1));
   const oneOf = <T>(...choices: readonly T[]): T => choices[between(0, choices.length - 1)]!;
+  return { random, between, oneOf };
+}
+
+/** Chosen so that the seeds of the default run have every kind of story, which a test checks. */
+const salt = 52059;
+
+/** What surrounds the rollout. `shows` is the minute at which the first node shows what the version does. */
+function surroundingsOf(seed: number, nodes: number, shows: number): Pick<Story, 'replicas' | 'noise' | 'asksAt' | 'edit'> {
+  const { random, between, oneOf } = diceFrom(seed + 2 * salt);
+  const asksAt = random() < 0.3 ? Array.from({ length: nodes }, () => between(0, oneOf(20, 120))) : [];
+  const moment = (): number => (asksAt.length > 0 ? Math.min(...asksAt) : 0) + oneOf(1, shows + between(1, 8), between(1, 30)) + 0.1;
+  const noises: readonly Noise[] = [
+    { kind: 'old crash', replicas: between(1, 2) },
+    { kind: 'restarting DaemonSet' },
+    { kind: 'failing CronJob', at: oneOf(0, moment()), everyMinutes: oneOf(5, 10) },
+    { kind: 'slow loader', minutes: between(8, 20) },
+    { kind: oneOf('wrong tag in a Deployment', 'wrong tag in a DaemonSet'), at: moment() },
+  ];
+  const share = oneOf(0, 0.25, 0.5);
+  const edits: readonly Edit[] = [
+    { kind: 'add a flag', at: moment() },
+    { kind: 'mistype the selector', at: moment(), minutes: oneOf(1, 5, 20) },
+    { kind: 'delete the pool', at: moment(), minutes: oneOf(0, 1, 5) },
+  ];
+  return {
+    replicas: oneOf(2, nodes),
+    noise: noises.filter(() => random() < share),
+    asksAt,
+    edit: random() < 0.5 ? oneOf(...edits) : undefined,
+  };
+}
+
+export function storyOf(seed: number): Story {
+  const { random, between, oneOf } = diceFrom(seed);
   const version = versions[seed % versions.length]!;
-  const rebootMinutes = between(2, 4);
-  const showsAfter = version.bootsAgain || random() < 0.7 ? between(1, soakMinutes - 1) : 0;
+  const [slowMinutes, quick] = [between(2, 4), diceFrom(seed + salt)];
+  const isQuick = version.stopsKubelet === true || quick.random() < 0.2;
+  const rebootMinutes = isQuick ? quick.between(10, 30) / 60 : slowMinutes;
+  const showsAfter = !version.stopsKubelet && (version.bootsAgain || random() < 0.7) ? between(1, soakMinutes - 1) : 0;
   const shows = rebootMinutes + showsAfter;
   // Most of the trouble is aimed at the moments that matter: the reboot, the fault, and the end of the soak.
   const moment = (): number =>
     Math.max(0, oneOf(1, shows, rebootMinutes + soakMinutes, between(0, 2 * soakMinutes)) + between(-8, 8) / 4) + 0.05;
-  const whileDown = (): number => between(5, 4 * rebootMinutes - 1) / 4;
+  const whileDown = (): number => between(5, 4 * slowMinutes - 1) / 4;
   const whileUnhealthy = (): number => (version.isBad ? oneOf(whileDown(), shows + between(2, 5), shows + between(2, 40)) : whileDown());
   const skew = (): number => oneOf(-120, -20, 20, 120);
   const draws: readonly (() => Story['disturbances'][number])[] = [
@@ -134,8 +202,11 @@ export function storyOf(seed: number): Story {
     [{ at, kind: 'set the clock', minutesAhead: 240 }],
   );
   const cleanUp = version.facts.isUp === false ? [{ at: shows + between(2, 4), kind: 'delete an unhealthy Node' as const }] : [];
+  const nodes = oneOf(1, 2, 3, 3, 3, 4);
   return {
-    nodes: oneOf(1, 2, 3, 3, 3, 4),
+    nodes,
+    isQuick,
+    ...surroundingsOf(seed, nodes, shows),
     maxUnavailable: between(1, 3),
     waitForPods: oneOf(true, false),
     rebootMinutes,
