@@ -87,7 +87,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   // An overlap must not erase what an update has done to a node.
   const leftAlone = new Set([...contested].filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
   // A selector that selects nothing is probably mistyped, and must not cost an updated node its baseline and its soak.
-  const isUnproven = (node: Node): boolean => selected.length === 0 && tracked.has(nameOf(node)) && readMarks(node).attempt !== undefined;
+  const isUnproven = (node: Node): boolean =>
+    selected.length === 0 &&
+    tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
   const isKept = (node: Node): boolean =>
     (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !pools.some((each) => selectsNode(each, node));
   const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];

@@ -51,6 +51,13 @@ it('a canary keeps its baseline through a typo in the selector', () => {
   expect([cluster.away(), cluster.waitsFor('a')]).toEqual(['', 'NODE_WORSE']);
 });
 
+it('a canary that registers again during a typo in the selector still holds the others back', () => {
+  const cluster = new Cluster('abc', { policy }).patch('a', gpus(8)).report('abc', 'outdated').settle().update('a', gpus(0));
+  const registered = { metadata: { uid: 'new', annotations: { [marks.attempt]: null, [marks.lastUpdate]: null } } };
+  cluster.apply(typo).settle(2).patch('a', registered).settle(2).apply(right).settle(1);
+  expect(cluster.away()).toBe('');
+});
+
 it('a failed node that moves to another pool stays failed, and a retry hands it over', () => {
   const cluster = failed().apply({}, 'other').patch('a', label('pool', 'other')).report('a', 'outdated').settle(5);
   expect(cluster.inPhase('Failed')).toBe('a');
