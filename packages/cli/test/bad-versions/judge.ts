@@ -178,11 +178,11 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
       if (weDrain && kept !== undefined && hasApplicationFailed(35)) fail(`${kept} was drained and not given back`);
     },
     seeEdit: (kind) => {
-      // Limit: other commands are another version, with a canary of its own. Only a node that is known to be ill, and has its Node, holds it back.
+      // Limit: other commands are another version, with a canary of its own. Only a node that has the version, and its Node, holds it back.
       // Limit: baselines and soaks are deleted with their pool. Only a node that has not come back from its update holds the new one back.
       const holdsBack = (node: string): boolean =>
         kind === 'add a flag'
-          ? !deleted.has(node) && faultyFrom(node) + startupMinutes * minute < elapsed()
+          ? !deleted.has(node) && installed.has(node)
           : taken.has(node) && showsAfter === 0 && (version.stopsKubelet === true || version.facts.isUp === false);
       hasFlag ||= kind === 'add a flag';
       for (const node of started) if (!holdsBack(node)) excused.add(node);

@@ -95,7 +95,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
 export interface Targets
   extends Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
-  readonly changing?: { readonly since: string; readonly blocker: BlockerOfPolicy };
+  readonly changing?: { readonly since: string; readonly blocker?: BlockerOfPolicy };
 }
 
 /** The updates that may be using a disruption budget. */

@@ -104,6 +104,13 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return typeof answer === 'string' ? undefined : answer;
   };
 
+  // An edit that leaves the canaries up to date must not cut their soak short. The new commands get their own canary afterwards.
+  const { canaries = [], soakedAt, targets } = record?.progress ?? {};
+  const soaked = own(targets, name) ?? record?.templateHash ?? target;
+  const isBack = (node: string): boolean =>
+    members.some((each) => nameOf(each) === node && !hasClaimed(each)) && answers.get(node) !== 'outdated';
+  const isSoakKept = soaked !== target && soakedAt === undefined && canaries.length > 0 && canaries.every(isBack);
+
   const { invalid, policy } = readPool(snapshot);
   const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(node, policy)]));
   const refusalOf = (node: string): Blocker | undefined => {
@@ -134,7 +141,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
     const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
-    const isDone = answer === 'up-to-date' || (!isKnown && hasRun(each.node, target));
+    const isDone = answer === 'up-to-date' || (!isKnown && (hasRun(each.node, target) || (isSoakKept && canaries.includes(each.name))));
     return {
       ...each,
       selection: isAuto ? 'ours' : 'by-person',
@@ -158,6 +165,12 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },
         isStanding: true,
+        followTargets: () => ({
+          progress: record?.progress,
+          memory: record?.memory,
+          isNewRollout: soaked !== target && !isSoakKept,
+          ...(isSoakKept && { targets: { [name]: soaked }, changing: { since: record?.progress?.changingSince ?? now } }),
+        }),
         // The report says what the node has reached.
         hasStored: () => true,
       },

@@ -93,7 +93,7 @@ export function forecastInput<N extends RolloutNode>(
     nodes: nodes.flatMap((each) => (each.state === 'leaving' ? [] : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) })),
     maxUnavailable: driver.limit.maxUnavailable,
     stop: lastingStop(rollout) ?? changing?.blocker,
-    isNewRollout: isNewRollout ?? changing?.blocker.until !== undefined,
+    isNewRollout: isNewRollout ?? changing?.blocker?.until !== undefined,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
     budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
     drains: rollout.disruptions.facts,

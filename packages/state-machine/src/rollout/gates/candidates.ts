@@ -92,7 +92,7 @@ export function startsOf(rollout: RolloutContext): Starts {
   return {
     ...result,
     blocker: changing?.blocker ?? result.blocker ?? (isMinReadyWait ? waits[0] : undefined),
-    requeueAt: changing?.blocker.until ?? result.requeueAt,
+    requeueAt: changing?.blocker?.until ?? result.requeueAt,
     progress: progress && { ...progress, targets, changingSince: changing?.since },
   };
 }

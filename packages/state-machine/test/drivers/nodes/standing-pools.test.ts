@@ -127,3 +127,26 @@ describe('when the next host asks after the round has ended', () => {
     expect([pool.record().includes('memory'), pool.after(25 * 60) && pool.record().includes('memory')]).toEqual([true, false]);
   });
 });
+
+describe('an edit during the soak', () => {
+  const edited = (): Cluster =>
+    outdated('abc', { policy: { soak: '1h' } })
+      .update('a')
+      .settle(10)
+      .apply({ apply: ['update', '--verbose'] });
+
+  it('does not cut it short, and the new commands get a canary of their own afterwards', () => {
+    const cluster = edited().report('bc', 'outdated').settle(1);
+    expect([cluster.away(), cluster.report('a', 'up-to-date').settle(48).away(), cluster.settle(1).away()]).toEqual(['', '', 'b']);
+    expect([cluster.finish(), cluster.settle(60).finish()]).toEqual([['b'], ['c']]);
+  });
+
+  it('still sees a canary that gets worse', () => {
+    const cluster = edited().report('bc', 'outdated').report('a', 'up-to-date').settle(1);
+    expect(cluster.patch('a', gpus(0)).settle(120).away()).toBe('');
+  });
+
+  it('goes to the canary at once if that needs it', () => {
+    expect(edited().report('abc', 'outdated').settle().away()).toBe('a');
+  });
+});
