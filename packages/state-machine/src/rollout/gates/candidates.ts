@@ -87,7 +87,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     now,
   });
   const result = decideStarts(startContext(input, rollout.podsOn));
-  const progress = result.progress && (driver.recordsAll || needsHistory(rules) ? result.progress : withoutHistory(result.progress));
+  const progress = result.progress && (driver.recordsAll || needsHistory(rules) ? result.progress : withoutHistory(result.progress, input));
   const isMinReadyWait = (free > 0 && free <= waits.length) || (ours.length > 0 && open.length === 0);
   return {
     ...result,
@@ -121,9 +121,12 @@ const isWorseNodeDue = (pool: Pool): boolean =>
   );
 
 /** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
-function withoutHistory({ tracked, baselines, podHoldSince, closed, wasReady, broken, ill }: RolloutProgress): RolloutProgress | undefined {
-  const kept = { tracked, baselines, podHoldSince, closed, wasReady, broken, ill };
-  return Object.values(kept).some(Boolean) ? { ...noProgress, ...kept } : undefined;
+function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutProgress | undefined {
+  const { tracked, baselines, podHoldSince, closed, wasReady, broken, ill } = progress;
+  // Until its first node starts, a standing pool has the witnesses in its memory.
+  const witnesses = before.isStanding === true && before.progress === undefined ? undefined : (wasReady ?? broken ?? ill);
+  const isEmpty = (tracked ?? podHoldSince ?? closed ?? witnesses) === undefined;
+  return isEmpty ? undefined : { ...noProgress, tracked, baselines, podHoldSince, closed, wasReady, broken, ill };
 }
 
 function* admit(rollout: RolloutContext, candidates: readonly RolloutNode[], ordered: readonly Node[]): Iterable<Node> {

@@ -75,7 +75,7 @@ export function decideStarts(given: StartContext): Starts {
     blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
     toStage: next.toStage,
     warnings: [...windowWarnings(context, observed), ...(observed.trial?.outcome === 'idle' ? [idleCanary(observed)] : [])],
-    memory: given.memory && lastingMemory(seen),
+    memory: given.isStanding && given.progress === undefined ? lastingMemory(seen) : undefined,
     trial: trialRunning(seen),
     harm: movedPods(seen).flatMap(({ node, stage, cause }) => (stage === 'failed' ? `on updated node ${node.name}, ${cause}` : []))[0],
   };

@@ -88,7 +88,8 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
     const areLooping = old.every((pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time));
     // One broken replica must not excuse the others.
     const troubles = kinds.filter((kind) => old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length));
-    return { troubles, well, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
+    const hasRun = peers.some((pod) => isReady(pod) && nodeNamed(nodeOf(pod))?.state === 'done' && !isOld(nodeOf(pod)));
+    return { troubles, well, hasRun, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
   });
   const known = new Set(broken);
 
@@ -133,7 +134,7 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
         const isStuck = isDead && !belongsToNode(pod);
         const why = comparison(pod, found.kind, track) ?? (isStuck && areSeveral ? 'no other workload starts there either' : undefined);
         // Pods come and go all the time, so a slow one holds nodes back only if its workload misses it.
-        const isSlow = isStuck || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
+        const isSlow = (isStuck && !factsOf(peersOf(pod)).hasRun) || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
         const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
         return why === undefined ? [] : ({ ...found, pod, stage, cause: `pod ${podName(pod)} ${found.text}, while ${why}` } as const);
       })
