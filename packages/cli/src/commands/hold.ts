@@ -34,6 +34,8 @@ export async function execute(call: Call): Promise<number> {
       // The server's answer shows whether a selection came first.
       const after = isSent ? await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, options) : node;
       writeLine(call.stdout, `node/${name} ${differs(node) ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
+      if (hold === undefined && decodeNode(after).phase === 'Failed')
+        writeLine(call.stderr, `warning: node/${name} has failed; retry it, or release it with --failed if its pool is gone`);
       if (hold !== undefined && !['Idle', 'Candidate'].includes(decodeNode(after).phase))
         writeLine(call.stderr, `warning: node/${name} is already selected; the hold does not stop an update that has begun`);
     }
@@ -53,9 +55,11 @@ async function releaseFailed(call: Call, cluster: Cluster, names: readonly strin
   for (const node of nodes) {
     const [pool, { phase }] = [pools.find((each) => selectsNode(each, node)), decodeNode(node)];
     const refuse = (detail: string, help: string) => new Problem('USAGE', { where: `node/${nameOf(node)}`, detail, help });
-    if (pool !== undefined) throw refuse(`the InPlacePool ${nameOf(pool)} selects the node`, 'retry its update, or set it aside');
+    if (pool !== undefined)
+      throw refuse(`the InPlacePool ${nameOf(pool)} selects the node`, 'retry a failed update; --failed is for nodes without a pool');
+    if (phase === 'Updating') throw refuse('its agent is still at work', 'wait for its result');
     if (phase !== 'Idle' && writesOf(node).length === 0)
-      throw refuse('its agent is still at work, or the node is not that of an InPlacePool', 'wait for its result, or retry its update');
+      throw refuse('the node has no finished update of an InPlacePool', 'check its agent, or retry it in its own pool');
   }
   const taken = nodes.filter((node) => decodeNode(node).phase !== 'Idle');
   for (const node of nodes) {

@@ -172,7 +172,7 @@ export const trouble: readonly Story[] = [
   {
     title: 'the next node waits while nothing starts on the updated one',
     steps: [
-      [inTurn(firstSucceeds, newPods(unready)), '1 → waiting: 2 PODS_NOT_STARTING'],
+      [inTurn(firstSucceeds, newPods(unready)), '1 → waiting: 1 PODS_NOT_STARTING'],
       [newPods({}), '2 3 → done'],
     ],
   },

@@ -166,7 +166,7 @@ export function reasonContext(
       ),
     blocker,
     conducted: new Map(nodes.map((node) => [node.name, node])),
-    unproven: new Set(isAboutHealth(blocker) && isDone ? rollout.starts().reliesOn : []),
+    unproven: new Set(isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), blocker?.action?.node ?? ''] : []),
     unwritable: unwritableNodes(rollout),
     setAside,
     updateTimeoutMilliseconds,

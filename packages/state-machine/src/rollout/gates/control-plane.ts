@@ -10,7 +10,7 @@ import { isSilent } from '../../node/heartbeats.js';
 import { holdBlocker } from '../../node/hold.js';
 import { holdsSlot } from '../../node/phase.js';
 import { whyBeingRemoved } from '../../node/taints.js';
-import { blocked } from '../../objects/blocker.js';
+import { because, blocked } from '../../objects/blocker.js';
 import { isReady, isTerminating, nameOf, own, parseJson, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -159,8 +159,8 @@ export function rebootBlocker(rollout: RolloutContext, each: RolloutNode): Block
     return heartbeat !== undefined && !(Date.parse(heartbeat.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
   };
   const unheard = [...(rollout.controlPlane()?.keys() ?? [])].find(isUnheard);
-  const cause = `has not renewed its Lease since ${each.name} asked to reboot`;
-  return quorumBlocker(rollout, each) ?? (unheard === undefined ? undefined : waitingFor(unheard, { ...silent, cause }));
+  const found = quorumBlocker(rollout, each) ?? (unheard === undefined ? undefined : waitingFor(unheard, silent));
+  return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);
 }
 
 /** Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the first node by name keeps its own. */

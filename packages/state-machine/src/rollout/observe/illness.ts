@@ -118,8 +118,12 @@ function findingsOn(
 /** Names the witness, the comparison and the way out. */
 export function illnessBlocker({ node: { name }, pod, stage, cause, until }: Finding, isCanary = false): BlockerOfPolicy {
   const code = isCanary ? 'CANARY_UNHEALTHY' : pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
-  const exempt = pod === undefined ? '' : ` name ${lastingNameOf(pod)} under mayChange in the policy,`;
-  const wayOut = advice({ type: 'accept', node: name, intro: `repair it, give the pool another version,${exempt} or` });
+  const exempt = pod === undefined ? '' : ` name ${lastingNameOf(pod)} under mayChange in the policy, or`;
+  const wayOut = advice({
+    type: 'accept',
+    node: name,
+    intro: `repair it, or update it to a fixed version; if the version is not at fault,${exempt}`,
+  });
   const end = until === undefined || Number.isNaN(until) ? undefined : timestamp(until);
   const found: Blocker =
     stage === 'failed'

@@ -50,11 +50,12 @@ export function recordedReason(rollout: RolloutContext, starts: Starts | undefin
   const refused = each?.phase === 'Failed' || verdict !== undefined ? undefined : refusedWrites(unwritableNodes(rollout), name);
   if (verdict !== undefined && (verdict.isFailed || !holdsSlot(each?.phase ?? 'Idle')) && !starts?.start.includes(name))
     return verdictBlocker(name, verdict);
-  const isJudged =
-    each?.phase === 'Idle' && each.isUpdated && (starts?.reliesOn.includes(name) === true || starts?.blocker?.action?.node === name);
+  const isJudged = each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
   // While nodes wait, their lines give the reason.
   const isLast = isJudged && starts.verdicts.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
-  return setAsideBlocker(rollout.setAside, name) ?? refused ?? (isLast && isAboutHealth(starts.blocker) ? starts.blocker : undefined);
+  const isIll = each?.state === 'done' && starts?.blocker?.action?.node === name;
+  const proof = (isLast || isIll) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
+  return setAsideBlocker(rollout.setAside, name) ?? refused ?? proof;
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { Phase } from '../../node/phase.js';
 import { type Blocker, blockerOf, hasTrait } from '../../objects/blocker.js';
 import { countOf, lazy } from '../../objects/helpers.js';
+import { rebootRequest } from '../gates/control-plane.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { followStall, stuckMilliseconds } from '../record/stall.js';
@@ -63,7 +64,9 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
     const idle = needsPerson !== undefined ? 'stopped' : wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
     const first = firstInLine(open);
-    const blocker = isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop;
+    // No free slot would help while a node waits for the control plane to agree to its reboot.
+    const asking = open.find(({ member, reason }) => member && rebootRequest(member) !== undefined && reason().code === 'CONTROL_PLANE');
+    const blocker = asking?.reason() ?? (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
     return {
       state: isComplete && needsPerson === undefined ? 'done' : isMoving ? 'rolling' : idle,
       blocker: isComplete ? undefined : open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : blocker,

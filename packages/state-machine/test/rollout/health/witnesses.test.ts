@@ -109,6 +109,12 @@ describe.each(every)('%s', (kind) => {
     expect(pool.after(0)).toBe(2);
   });
 
+  it('the report of the ill node itself names the witness', () => {
+    const pool = judged([app('web', first)], [app('web', first, crashing)]);
+    pool.after(0);
+    expect(pool.said()).toContain(`${first} PODS_NOT_STARTING: ${first} is ill since its update: pod apps/web-node-01`);
+  });
+
   it('a pod that is ready between two crashes does not end it', () => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
