@@ -115,6 +115,8 @@ export const marks = {
   reboot: 'inplace.gardener.cloud/reboot',
   /** Since when a node of a pool without Machines has been waiting for its update, RFC 3339. */
   waitingSince: 'inplace.gardener.cloud/waiting-since',
+  /** Names the InPlacePool whose update has left the node ill. It outlasts the pool, for one that is created again. */
+  ill: 'inplace.gardener.cloud/ill',
   /** gardenlet, in pools that it updates by itself: the node's agent asks to be drained. Nodes with this or the next one are gardenlet's. */
   gardenletNeedsDrain: 'in-place-update.node-agent.gardener.cloud/needs-drain',
   /** gardenlet: since when it drains the node, RFC 3339. */

@@ -61,13 +61,15 @@ async function releaseFailed(call: Call, cluster: Cluster, names: readonly strin
     if (phase !== 'Idle' && writesOf(node).length === 0)
       throw refuse('the node has no finished update of an InPlacePool', 'check its agent, or retry it in its own pool');
   }
-  const taken = nodes.filter((node) => decodeNode(node).phase !== 'Idle');
+  const taken = nodes.filter((node) => writesOf(node).length > 0);
   for (const node of nodes) {
     const name = nameOf(node);
     // The ready mark goes before the cordon, so this takes several writes.
     for (let [write] = taken.includes(node) && dryRun !== 'client' ? writesOf(node) : []; write?.verb === 'patch';) {
       const sent = { ...options, subresource: write.subresource, dryRun: dryRun === 'server' };
-      const after = await target.patch<Node>(resources.nodes, { name }, write, sent);
+      const after = await target
+        .patch<Node>(resources.nodes, { name }, write, sent)
+        .catch((error: unknown) => (isKubeError(error, 'Conflict') ? getNode(cluster, name) : Promise.reject(error as Error)));
       [write] = dryRun === 'none' ? writesOf(after) : [];
     }
     writeLine(call.stdout, `node/${name} ${taken.includes(node) ? `released${dryRunSuffix(dryRun)}` : 'unchanged'}`);

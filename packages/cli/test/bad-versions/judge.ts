@@ -21,7 +21,7 @@ export interface Judge {
   /** Called last in the story of a bad version. */
   seeEnd(): void;
   /** The InPlacePool has got other commands, or was created again. */
-  seeEdit(kind: 'add a flag' | 'delete the pool'): void;
+  seeEdit(kind: 'add a flag' | 'delete the pool', hasNode: (node: string) => boolean): void;
   /** Whether a node was started, for the first time, after this minute. */
   hasStartedAfter(minutes: number): boolean;
   /** The node was removed on purpose or set aside, so the next one is a canary again. */
@@ -71,8 +71,10 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
   const installed = new Set<string>();
   /** When a pod of `web` first came to a host with the new version. */
   const landings = new Map<string, number>();
-  /** Nodes whose Node was deleted after their start. */
-  const deleted = new Set<string>();
+  /** Nodes that have registered again after their start. */
+  const registered = new Set<string>();
+  /** Limit: the nodes that a deleted pool has updated count as old for the next one, so their faults can excuse those of others. */
+  let isForgotten = false;
   /** Limit: mere unreadiness counts against the number of ready pods, which is noted only when a node with one of them is started. */
   let countedAt = version.isMerelyUnready ? Infinity : 0;
   let [lastStart, hasFlag] = [-Infinity, false];
@@ -82,6 +84,7 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
 
   const note = (text: string): void => void log.push(`${(elapsed() / minute).toFixed(1).padStart(6)}  ${text}`);
   const fail = (text: string): void => {
+    if (isForgotten && version.isBad) return;
     if (violation === undefined) note(`VIOLATION: ${text}`);
     violation ??= text;
   };
@@ -139,8 +142,8 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
       if (resource.kind === 'Pod') seePod(before as Pod | undefined, after as Pod | undefined);
       if (resource.kind !== 'Node') return;
       if (before === undefined || after === undefined) note(`Node ${name} ${after ? 'registers' : 'is deleted'}`);
-      if (after === undefined && started.includes(name)) {
-        deleted.add(name);
+      if (before === undefined && started.includes(name)) {
+        registered.add(name);
         // Limit: only its Node shows that a host was updated in an earlier round, or with other commands.
         if (hasFlag || (version.needsLoad && asksAt.length > 0)) excused.add(name);
       }
@@ -177,15 +180,16 @@ export function createJudge({ version, showsAfter, asksAt }: Story, weDrain: boo
       const [kept] = counted(taken).filter((node) => !installed.has(node));
       if (weDrain && kept !== undefined && hasApplicationFailed(35)) fail(`${kept} was drained and not given back`);
     },
-    seeEdit: (kind) => {
-      // Limit: other commands are another version, with a canary of its own. Only a node that has the version, and its Node, holds it back.
+    seeEdit: (kind, hasNode) => {
+      // Limit: other commands are another version, with a canary of its own. Only a node that has the version, and the Node that it had, or none, holds it back.
       // Limit: baselines and soaks are deleted with their pool. Only a node that has not come back from its update holds the new one back.
       const holdsBack = (node: string): boolean =>
         kind === 'add a flag'
-          ? !deleted.has(node) && installed.has(node)
-          : taken.has(node) && showsAfter === 0 && (version.stopsKubelet === true || version.facts.isUp === false);
+          ? !registered.has(node) && installed.has(node)
+          : hasNode(node) && taken.has(node) && showsAfter === 0 && (version.stopsKubelet === true || version.facts.isUp === false);
       hasFlag ||= kind === 'add a flag';
       for (const node of started) if (!holdsBack(node)) excused.add(node);
+      isForgotten ||= kind === 'delete the pool' && [...installed].some((node) => excused.has(node) && hasNode(node));
       // Limit: the hooks that were still due are deleted with it too.
       if (kind === 'delete the pool') announced.clear();
     },

@@ -123,14 +123,19 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
   });
   const patch = (spec: object) => pool.client.patch(resources.inPlacePools, { name: poolName }, { type: 'merge', body: { spec } });
   const { kind, at } = edit;
-  if (kind === 'add a flag') return [step(at, kind, () => (judge.seeEdit(kind), patch({ apply: ['update', '--verbose'] })))];
+  if (kind === 'add a flag')
+    return [step(at, kind, () => (judge.seeEdit(kind, (node) => hasNode(pool, node)), patch({ apply: ['update', '--verbose'] })))];
   if (kind === 'mistype the selector')
     return [
       step(at, kind, () => patch({ nodeSelector: { matchLabels: { pool: 'gup' } } })),
       step(at + edit.minutes, 'correct the selector', () => patch({ nodeSelector: { matchLabels: plainLabels } })),
     ];
   return [
-    step(at, kind, () => (judge.seeEdit(kind), pool.client.delete(resources.inPlacePools, { name: poolName }))),
+    step(
+      at,
+      kind,
+      () => (judge.seeEdit(kind, (node) => hasNode(pool, node)), pool.client.delete(resources.inPlacePools, { name: poolName })),
+    ),
     step(at + edit.minutes, 'create the pool again', () => pool.client.create(resources.inPlacePools, inPlacePool(policy))),
   ];
 }

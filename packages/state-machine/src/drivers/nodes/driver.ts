@@ -89,9 +89,11 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const stateOf = (node: Node) => ({ node, target, ...decodeNode(node) });
   const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);
-  // A label must not erase a failure, so such a node stays in the pool until a person sets it aside.
-  const kept = claimed.filter((each) => isHalfUpdated(each) && own(snapshot.setAside, nameOf(each.node)) === undefined);
-  const left = claimed.filter((each) => !isHalfUpdated(each));
+  // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays in the pool until a person sets it aside.
+  const stays = (each: (typeof claimed)[number]): boolean =>
+    isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
+  const kept = claimed.filter((each) => stays(each) && own(snapshot.setAside, nameOf(each.node)) === undefined);
+  const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
   const [states, others] = [[...given.map(stateOf), ...kept], outside.filter((node) => !names.has(nameOf(node)))];
   const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));

@@ -9,6 +9,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { type ObjectInput, readableNode } from '../../objects/read.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { resolvePolicy } from '../../policy/policy.js';
+import { rebootRequest } from '../../rollout/gates/control-plane.js';
 import { opening } from '../../rollout/steps/closing.js';
 import { markNode } from '../../rollout/steps/driver.js';
 import { giveBack } from '../../rollout/steps/release.js';
@@ -41,13 +42,15 @@ export function planOrphanedNodes(
       const pool = poolNamedIn(annotationsOf(node)[key]);
       return pool !== undefined && !names.has(pool);
     };
-    const left = traces.filter(isOrphaned);
+    const left = [...traces, ...(releasesFailed ? [marks.ill] : [])].filter(isOrphaned);
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
-    if (isTaken && isAtWork({ phase, marks: found })) return undefined;
-    if (isTaken && !releasesFailed && isHalfUpdated({ phase, marks: found })) {
-      const message = 'POOL_DELETED: the pool was deleted while this node was half updated';
+    // No pool is left to agree to its reboot.
+    const isAsking = isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
+    if (isTaken && isAtWork({ phase, marks: found }) && !isAsking) return undefined;
+    if (isTaken && !releasesFailed && (isAsking || isHalfUpdated({ phase, marks: found }))) {
+      const message = `POOL_DELETED: the pool was deleted while this node ${isAsking ? 'waited to reboot' : 'was half updated'}`;
       const isDue = phase !== 'Failed' && !pools.some(({ spec }) => spec && selectsNode({ spec }, node));
       const writes = isDue ? markNode(rollout, { node, marks: found }, ['add failure', 'close gate'], { message }) : [];
       return decide('repair', `Node/${nameOf(node)}`, why, writes);

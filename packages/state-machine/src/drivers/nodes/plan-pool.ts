@@ -1,11 +1,13 @@
-import { type InPlacePool, type InPlacePoolStatus, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { type InPlacePool, type InPlacePoolStatus, marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { hasOpenAttempt } from '../../node/history.js';
+import { annotationsOf } from '../../node/marks.js';
+import { annotateNode } from '../../node/patch.js';
 import { holdsSlot } from '../../node/phase.js';
 import { blocked, needsPerson } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
-import { decideEach, type Decision } from '../../objects/write.js';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
 import { budgetWith } from '../../rollout/status/report.js';
 import { poolVersions } from '../../rollout/status/versions.js';
@@ -58,7 +60,10 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const isComplete = state === 'done';
   const completed = isComplete || wasComplete(pool) ? generation : found.record?.completed;
   const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, completed);
-  const usable = rollout.driver.unreadable === undefined ? [...callOffs(found), ...withoutEarlyClaims(found, selection, decisions)] : [];
+  const usable =
+    rollout.driver.unreadable === undefined
+      ? [...callOffs(found), ...withoutEarlyClaims(found, selection, decisions), ...illMarks(found)]
+      : [];
   return {
     ...plan,
     isComplete,
@@ -111,6 +116,15 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollou
       overlap ?? refusalOf(name) ?? (isOutdated ? (doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each)) : undefined);
     return refusal && giveBack(rollout, node, refusal.cause);
   });
+
+function illMarks({ rollout }: PoolRollout): readonly Decision[] {
+  const { ill } = rollout.starts().progress ?? rollout.starts().memory ?? {};
+  return decideEach(rollout.nodes, ({ name, node }) => {
+    const wanted = own(ill, name) === undefined ? undefined : rollout.id;
+    const writes = annotationsOf(node)[marks.ill] === wanted ? [] : [annotateNode(node, { [marks.ill]: wanted ?? null })];
+    return decide('configure', `Node/${name}`, wanted === undefined ? 'the node is no longer ill' : 'the node is ill', writes);
+  });
+}
 
 /**
  * Two leaders could each record a control plane node in a different pool. So such a node is claimed only by a plan that has read its slot:

@@ -1,9 +1,9 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
-import type { InPlacePool, Node } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { hasOpenAttempt } from '../../node/history.js';
 import { hostReportOf } from '../../node/host-report.js';
-import { readMarks } from '../../node/marks.js';
+import { annotationsOf, readMarks } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, nameOf, own } from '../../objects/helpers.js';
@@ -79,16 +79,18 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
   const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
-  const { tracked: tracks = [], ill = {} } = { ...record?.memory, ...record?.progress };
+  const marked = record === undefined ? selected.filter((node) => marks.ill in annotationsOf(node)) : [];
+  const memory = marked.length === 0 ? record?.memory : { ill: Object.fromEntries(marked.map((node) => [nameOf(node), ''])) };
+  const { tracked: tracks = [], ill = {}, canaries = [], soakingSince, soakedAt, targets } = { ...memory, ...record?.progress };
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
   const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
   const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
   const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
   // An overlap must not erase what an update has done to a node.
   const leftAlone = new Set([...contested].filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
-  // A selector that selects nothing is probably mistyped, and must not cost an updated node its baseline and its soak.
+  // A mistyped selector must not cost an updated node its baseline and its soak.
   const isUnproven = (node: Node): boolean =>
-    selected.length === 0 &&
+    (selected.length === 0 || (soakingSince !== undefined && soakedAt === undefined && canaries.includes(nameOf(node)))) &&
     tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
   const isKept = (node: Node): boolean =>
     (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !pools.some((each) => selectsNode(each, node));
@@ -104,14 +106,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return typeof answer === 'string' ? undefined : answer;
   };
 
-  // An edit that leaves the canaries up to date must not cut their soak short. The new commands get their own canary afterwards.
-  const { canaries = [], soakedAt, targets } = record?.progress ?? {};
+  const { invalid, policy } = readPool(snapshot);
+  // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new commands get their own canary afterwards.
   const soaked = own(targets, name) ?? record?.templateHash ?? target;
   const isBack = (node: string): boolean =>
-    members.some((each) => nameOf(each) === node && !hasClaimed(each)) && answers.get(node) !== 'outdated';
-  const isSoakKept = soaked !== target && soakedAt === undefined && canaries.length > 0 && canaries.every(isBack);
+    !members.some((each) => nameOf(each) === node && hasClaimed(each)) && answers.get(node) !== 'outdated';
+  const areAllThere = soakingSince !== undefined || canaries.length >= Math.max(1, policy?.canary ?? 1);
+  const isSoakKept = soaked !== target && soakedAt === undefined && areAllThere && canaries.every(isBack);
 
-  const { invalid, policy } = readPool(snapshot);
   const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(node, policy)]));
   const refusalOf = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
@@ -167,7 +169,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         isStanding: true,
         followTargets: () => ({
           progress: record?.progress,
-          memory: record?.memory,
+          memory,
           isNewRollout: soaked !== target && !isSoakKept,
           ...(isSoakKept && { targets: { [name]: soaked }, changing: { since: record?.progress?.changingSince ?? now } }),
         }),

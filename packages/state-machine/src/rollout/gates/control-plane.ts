@@ -141,8 +141,12 @@ export function controlPlaneGate(
  * Why a drained node does not get its ready mark: another control plane node has gone away since its start. A node that is down itself takes
  * no vote away. Of two that are drained at once, the first by name goes.
  */
-export function quorumBlocker({ controlPlane }: RolloutContext, { name, node }: RolloutNode): BlockerOfPolicy | undefined {
-  if (!isControlPlaneNode(node) || !isReady(node)) return undefined;
+export function quorumBlocker(
+  { controlPlane }: RolloutContext,
+  { name, node }: RolloutNode,
+  isUp = isReady(node),
+): BlockerOfPolicy | undefined {
+  if (!isControlPlaneNode(node) || !isUp) return undefined;
   for (const [other, { trouble, isDraining }] of controlPlane() ?? [])
     if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) return waitingFor(other, trouble);
   return undefined;
@@ -159,7 +163,8 @@ export function rebootBlocker(rollout: RolloutContext, each: RolloutNode): Block
     return heartbeat !== undefined && !(Date.parse(heartbeat.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
   };
   const unheard = [...(rollout.controlPlane()?.keys() ?? [])].find(isUnheard);
-  const found = quorumBlocker(rollout, each) ?? (unheard === undefined ? undefined : waitingFor(unheard, silent));
+  // Its agent has asked, so its etcd may be voting even if its kubelet is down.
+  const found = quorumBlocker(rollout, each, true) ?? (unheard === undefined ? undefined : waitingFor(unheard, silent));
   return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);
 }
 

@@ -5,7 +5,7 @@ import { successTime } from '../../node/history.js';
 import { holdsSlot } from '../../node/phase.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { isReady, own, podName } from '../../objects/helpers.js';
+import { isReady, lazy, own, podName } from '../../objects/helpers.js';
 import { day, minute, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
@@ -42,10 +42,11 @@ export const isRecent = ({ progress, isNewRollout, time }: StartContext, { isOfT
 /** Returns a function that says whether a node is without the update. In a standing pool, that includes hosts that have not asked yet. */
 export function oldNodes(context: StartContext, { ill }: RolloutProgress, tracks: readonly Track[]): (name: string) => boolean {
   const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
+  const members = lazy(() => new Map((context.members ?? context.nodes).map((each) => [each.name, each])));
   return (name) => {
-    const each = context.nodeNamed(name);
+    const each = members().get(name);
     if (each === undefined || !isReady(each.node) || touched.has(name) || own(ill, name) !== undefined) return false;
-    if (each.state === 'done') return context.isStanding === true && !isRecent(context, each);
+    if (each.state === 'done' || each.state === 'leaving') return context.isStanding === true && !isRecent(context, each);
     return each.state === 'waiting' || each.isUntouched === true;
   };
 }

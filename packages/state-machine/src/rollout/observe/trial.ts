@@ -34,11 +34,12 @@ export const movedPods = ({ findings }: Health): readonly Finding[] =>
 
 /** Returns a function that says whether a node's drain would be the trial. Undefined if none is due. */
 export function dueTrial(context: StartContext, { trial, canaries, unproven }: RolloutProgress, health: Health) {
-  // A canary's own drain tries the nodes of an earlier round, which says nothing about its update.
-  const isOver = trial?.outcome !== undefined && !canaries.includes(trial.node) && unproven === undefined;
+  const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
+  // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of the workers' pods.
+  const isTelling = (name: string) => !canaries.includes(name) && !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
+  const isOver = trial?.outcome !== undefined && isTelling(trial.node) && unproven === undefined;
   if (context.rules.canary === 0 || isOver || health.updated.length === 0) return undefined;
   const tried = lazy(() => triedWorkloads(context, health));
-  const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
   const isDue = (key: string): boolean => (unproven === undefined ? !tried().has(key) : key === unproven.witness);
   return (name: string): boolean =>
     (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) && witnessesOn(context, name).map(witnessKey).some(isDue);
@@ -55,6 +56,7 @@ export function observeUnproven(context: StartContext, { unproven }: RolloutProg
     state === 'waiting' &&
     !setAside?.has(name) &&
     !holdBlocker(node, now) &&
+    !context.isBlocked?.(node) &&
     podsOn(name).some((pod) => witnessKey(pod) === witness && isReady(pod));
   if (nodes.some(isNext)) return { witness };
   return time < Date.parse(missingSince) + startupAllowance ? { witness, missingSince } : undefined;

@@ -150,3 +150,66 @@ describe('an edit during the soak', () => {
     expect(edited().report('abc', 'outdated').settle().away()).toBe('a');
   });
 });
+
+it('an edit between two canaries does not stop the rollout', () => {
+  const cluster = outdated('abc', { policy: { canary: 2 } })
+    .apply({ paused: true })
+    .update('a');
+  cluster
+    .apply({ paused: false, apply: ['update', '--verbose'] })
+    .report('a', 'up-to-date')
+    .report('bc', 'outdated');
+  expect([cluster.finish(), cluster.conditions()]).toEqual([['b', 'c'], complete]);
+});
+
+it('a soaking canary that the selector drops still has to end its soak', () => {
+  const cluster = outdated('abc', { policy: { soak: '1h' } })
+    .update('a')
+    .patch('a', label('pool', null));
+  expect([cluster.settle(59).away(), cluster.settle(1).away()]).toEqual(['', 'b']);
+});
+
+it('a pool that is created again knows an ill node, until that is well', () => {
+  const ready = (status: string) => ({ status: { conditions: [{ type: 'Ready', status }] } });
+  const cluster = outdated('abc', { policy: { soak: '1h' } })
+    .update('a')
+    .patch('a', ready('False'))
+    .settle()
+    .settle(10);
+  cluster.pools.clear();
+  cluster
+    .settle(1)
+    .apply({ policy: { maxUnavailable: 2 } })
+    .report('a', 'up-to-date')
+    .report('bc', 'outdated');
+  expect([cluster.settle(1).away(), cluster.patch('a', ready('True')).settle().away()]).toEqual(['', 'bc']);
+  expect(cluster.node('a').metadata?.annotations?.[marks.ill]).toBeUndefined();
+});
+
+describe('a control plane node that asks to reboot', () => {
+  const answer = (cluster: Cluster) => cluster.node('a').metadata?.annotations?.[marks.reboot]?.split(' ')[0];
+  const down = { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
+
+  function asking(disturb: (cluster: Cluster) => unknown): Cluster {
+    const cluster = new Cluster('abc');
+    for (const name of 'abc') cluster.patch(name, label(marks.controlPlane, ''));
+    disturb(cluster.report('abc', 'outdated').settle().event('a', 'attempt-started'));
+    return cluster
+      .settle(1)
+      .patch('a', { metadata: { annotations: { [marks.reboot]: 'asked' } } })
+      .settle(1);
+  }
+
+  it('gets its answer although it has left the pool', () => {
+    expect(answer(asking((cluster) => cluster.patch('a', label('pool', null))))).toBe('agreed');
+  });
+
+  it('waits for a member that is down, although its own kubelet is down too', () => {
+    expect(answer(asking((cluster) => cluster.patch('a', down).patch('b', down)))).toBe('seen');
+  });
+
+  it('fails with the reason if its pool is gone', () => {
+    const cluster = asking((each) => each.pools.clear());
+    expect([cluster.away(), readMarks(cluster.node('a')).failureMessage]).toEqual(['a', expect.stringContaining('waited to reboot')]);
+  });
+});

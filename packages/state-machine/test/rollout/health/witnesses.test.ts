@@ -178,6 +178,18 @@ describe.each(automatic)('with a canary, %s', (kind) => {
     expect(pool.record()).toContain('trial');
   });
 
+  it("the trial of a control plane node does not stand for the workers'", () => {
+    const pool = kinds[kind](policy, 6);
+    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': '' } } });
+    pool.pods = [app('dns', second), app('web', fourth)];
+    pool.update(first);
+    pool.after(10);
+    pool.after(1);
+    for (const name of [second, third]) pool.update(name);
+    pool.after(10);
+    expect(pool.started).toEqual([first, second, third, fourth]);
+  });
+
   it('the first node with pods follows alone', () => {
     const pool = afterFirst(kind, [app('web', third)], policy);
     pool.after(0);
