@@ -28,8 +28,11 @@ export async function reportHost(
 ) {
   const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
   const state = host.osImage === newImage || !host.hasAsked ? 'up-to-date' : 'outdated';
-  if (revision === undefined || !host.isUp || (last?.revision === revision && last.state === state)) return;
-  const body = { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: new Date(now) }) } } };
+  const isShown = revision === undefined ? last === undefined : last?.revision === revision && last.state === state;
+  if (!host.isUp || isShown) return;
+  // As the real agent, it takes its report back while no pool selects the node.
+  const report = revision === undefined ? null : JSON.stringify({ revision, state, at: new Date(now) });
+  const body = { metadata: { annotations: { [marks.hostReport]: report } } };
   await client.patch(resources.nodes, { name: node.metadata!.name! }, { type: 'merge', body }).catch((error: unknown) => {
     if (!isKubeError(error, 'NotFound')) throw error;
   });

@@ -113,6 +113,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     !members.some((each) => nameOf(each) === node && hasClaimed(each)) && answers.get(node) !== 'outdated';
   const areAllThere = soakingSince !== undefined || canaries.length >= Math.max(1, policy?.canary ?? 1);
   const isSoakKept = soaked !== target && soakedAt === undefined && areAllThere && canaries.every(isBack);
+  const isNewRollout = soaked !== target && !isSoakKept;
 
   const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(node, policy)]));
   const refusalOf = (node: string): Blocker | undefined => {
@@ -143,7 +144,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
     const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
-    const isDone = answer === 'up-to-date' || (!isKnown && (hasRun(each.node, target) || (isSoakKept && canaries.includes(each.name))));
+    const isDone =
+      answer === 'up-to-date' ||
+      (!isKnown && (hasRun(each.node, target) || (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
     return {
       ...each,
       selection: isAuto ? 'ours' : 'by-person',
@@ -170,7 +173,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         followTargets: () => ({
           progress: record?.progress,
           memory,
-          isNewRollout: soaked !== target && !isSoakKept,
+          isNewRollout,
           ...(isSoakKept && { targets: { [name]: soaked }, changing: { since: record?.progress?.changingSince ?? now } }),
         }),
         // The report says what the node has reached.
