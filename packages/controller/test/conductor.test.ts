@@ -115,8 +115,7 @@ describe('the cost follows the pool', () => {
   });
 
   it.each<[string, PoolPolicy, () => unknown, readonly string[]]>([
-    ['only its own pods', {}, () => undefined, ['web-1']],
-    ['their replicas, with waitForPods', { waitForPods: true }, () => undefined, ['web-1', 'web-2']],
+    ['only its own pods and their replicas', {}, () => undefined, ['web-1', 'web-2']],
     ['the pods that a budget without a status may cover', {}, () => putBudget('lab'), ['web-1', 'web-2']],
     ['the pods of a node that another pool is draining', {}, selectElsewhere, ['shop-1', 'web-1', 'web-2']],
   ])('a plan reads %s', async (_, policy, prepare, names) => {

@@ -157,6 +157,7 @@ export function reasonContext(
   const { cluster, policy, setAside, now } = rollout;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = policy;
   const isDone = nodes.every(({ state }) => state === 'done');
+  const ill = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
   return {
     facts: lazy(() => drainFacts(cluster as NodePool['cluster'], { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) })),
     drainReasonOf: (node) =>
@@ -166,7 +167,7 @@ export function reasonContext(
       ),
     blocker,
     conducted: new Map(nodes.map((node) => [node.name, node])),
-    unproven: new Set(isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), blocker?.action?.node ?? ''] : []),
+    unproven: new Set(isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...ill] : []),
     unwritable: unwritableNodes(rollout),
     setAside,
     updateTimeoutMilliseconds,
