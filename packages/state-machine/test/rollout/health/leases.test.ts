@@ -163,7 +163,7 @@ describe.each(driven)('%s', (kind) => {
     }
     const ask = (pool: Rollout) => pool.change(first, { metadata: { annotations: { [marks.reboot]: 'asked' } } });
 
-    it('is told to only if it has peers', () => {
+    it('has to ask only if it has peers', () => {
       expect([answer(asking([first, second])), answer(asking([first])), answer(asking([second, third]))]).toEqual([
         'ask',
         undefined,
