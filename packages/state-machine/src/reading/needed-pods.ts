@@ -68,7 +68,10 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
   const described =
     about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
-  const proving = rolling.flatMap((pool) => [...updatedWithin(pool, day, now), ...pool.members.filter(({ updatedAt }) => updatedAt)]);
+  const proving = rolling.flatMap((pool) => [
+    ...updatedWithin(pool, day, now),
+    ...pool.members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (updatedAt ?? marks.lastUpdate)),
+  ]);
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
