@@ -100,7 +100,12 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
   const isDone = ({ waitsFor }: NodeReport): boolean => waitsFor === 'DONE' || waitsFor === 'SET_ASIDE';
   const isReported = (name: string): boolean => nodes.some(({ node, waitsFor }) => node === name && waitsFor === 'NODE_LOST');
   const isOpen = !isComplete && nodes.length > 0;
-  const left = nodesOf(state).filter(({ name }) => has(state, name, leftLabel));
+  // A failed node stays cordoned when it leaves the pool. Unless it is set aside, the plan has to go on reporting it.
+  const stays = (name: string): boolean =>
+    nodesOf(state).some((each) => each.name === name && each.result === 'failed') &&
+    has(state, name, leftLabel) &&
+    (isAside(state, name) || nodes.some(({ node }) => node === name));
+  const left = nodesOf(state).filter(({ name }) => has(state, name, leftLabel) && !stays(name));
   return [
     ...state.lost.filter((name) => !isReported(name)).map((name) => `10 lost: ${name} is not reported as lost`),
     ...nodes
@@ -111,7 +116,7 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
       .filter(({ claim, cordonOwner, isReadyMarked }) => claim !== undefined || cordonOwner !== undefined || isReadyMarked)
       .map(({ name }) => `9 progress: ${name} has left the pool and is not given back`),
     ...nodesOf(state)
-      .filter(({ name }) => hasOurTaint(state, name) && (has(state, name, leftLabel) || isAside(state, name)))
+      .filter(({ name }) => hasOurTaint(state, name) && !stays(name) && (has(state, name, leftLabel) || isAside(state, name)))
       .map(({ name }) => `9 progress: the rollout goes on without ${name}, but its soft taint stays`),
     ...(isOpen && nodes.every(isDone) ? ['9 progress: every node is done, but the plan is not complete'] : []),
     ...(isOpen && requeueAfter === undefined ? ['9 progress: the plan is not complete, and asks for no other'] : []),
