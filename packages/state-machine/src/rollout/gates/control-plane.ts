@@ -49,9 +49,7 @@ export function controlPlaneOf(
   const tracks = records.flatMap(({ progress }) => progress?.tracked ?? []);
   const tracked = troubleOfTracks(tracks, (name) => byName.has(name));
   const podsOn = indexPods([...pods, ...otherPods].filter((pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined));
-  // What one node runs is expected of all with its roles, so a missing pod does not pass for a cluster without such pods, as with k3s.
-  const shown = (node: Node) => [...podsOn(nameOf(node)).map(componentOf), findCondition(node, voter)?.type];
-  const expectedOf = (node: Node) => [...byName.values()].filter((each) => rolesOf(each) === rolesOf(node)).flatMap(shown);
+  const expectedOf = expectations([...byName.values()], podsOn);
 
   const found = new Map<string, ControlPlaneNode>([...tracked].map(([name, trouble]) => [name, { trouble }]));
   for (const [name, node] of byName) {
@@ -76,10 +74,21 @@ function troubleOfNode(node: Node): Trouble | undefined {
 const components = ['etcd', 'kube-apiserver'] as const;
 /** k3s and RKE2 report the health of a node's etcd member in this condition (k3s, pkg/etcd/etcd.go). */
 const voter = 'EtcdIsVoter';
+const etcdRole = 'node-role.kubernetes.io/etcd';
 
 /** A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE` with gardenadm. */
 const componentOf = (pod: Pod): string | undefined =>
   pod.metadata?.annotations?.[mirrorAnnotation] === undefined ? undefined : components.find((each) => nameOf(pod).startsWith(`${each}-`));
+
+/**
+ * What one member shows is expected of all, so a missing pod does not pass for a cluster without such pods, as with k3s. Only the role
+ * `etcd` makes a difference: k3s and RKE2 can run etcd and the API server on separate nodes.
+ */
+function expectations(members: readonly Node[], podsOn: (name: string) => readonly Pod[]) {
+  const shown = members.flatMap((node) => [...podsOn(nameOf(node)).map(componentOf), findCondition(node, voter)?.type]);
+  const runsEtcd = (node: Node): boolean => rolesOf(node).includes(etcdRole) || !members.some((each) => rolesOf(each).includes(etcdRole));
+  return (node: Node) => shown.filter((each) => (each === 'kube-apiserver' ? rolesOf(node) !== etcdRole : runsEtcd(node)));
+}
 
 function troubleOfMember(node: Node, pods: readonly Pod[], expected: readonly (string | undefined)[]): Trouble | undefined {
   if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True')
@@ -153,16 +162,18 @@ export function quorumBlocker(
 }
 
 /** When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent waits for an answer. */
-export const rebootRequest = ({ node }: Pick<RolloutNode, 'node'>): string | undefined =>
-  /^(?:seen (?=.)|(?=asked$))(.*)/.exec(node.metadata?.annotations?.[marks.reboot] ?? '')?.[1];
+export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | undefined {
+  const note = node.metadata?.annotations?.[marks.reboot] ?? '';
+  return note === 'asked' ? note : /^seen (.+)/.exec(note)?.[1];
+}
 
 /** Why a node that has asked must not reboot yet. An update can take long, so what was known at its start no longer counts. */
 export function rebootBlocker(rollout: RolloutContext, each: RolloutNode): BlockerOfPolicy | undefined {
-  const isUnheard = (name: string): boolean => {
-    const heartbeat = name === each.name ? undefined : own(rollout.cluster.heartbeats, name);
-    return heartbeat !== undefined && !(Date.parse(heartbeat.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
-  };
-  const unheard = [...(rollout.controlPlane()?.keys() ?? [])].find(isUnheard);
+  const [members, { heartbeats }] = [[...(rollout.controlPlane()?.keys() ?? [])], rollout.cluster];
+  const isUnheard = (name: string): boolean =>
+    name !== each.name && !(Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
+  // A living kubelet creates its Lease again. Only where no member has one do the Nodes have to do.
+  const unheard = members.some((name) => own(heartbeats, name) !== undefined) ? members.find(isUnheard) : undefined;
   // Its agent has asked, so its etcd may be voting even if its kubelet is down.
   const found = quorumBlocker(rollout, each, true) ?? (unheard === undefined ? undefined : waitingFor(unheard, silent));
   return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);

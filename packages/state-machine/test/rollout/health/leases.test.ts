@@ -182,6 +182,14 @@ describe.each(driven)('%s', (kind) => {
       expect([pool.after(2), pool.report().failed]).toEqual([1, 1]);
     });
 
+    it('waits for a member that has no Lease, if others have one', () => {
+      const pool = ask(read(later(asking([first, second, third]), 10)));
+      pool.after(0);
+      const { [third]: _, ...heartbeats } = read(later(pool, 1)).facts.heartbeats!;
+      Object.assign(pool, { facts: { heartbeats } }).after(0);
+      expect([answer(pool), read(later(pool, 1)).after(0) && read(later(pool, 1)).after(0) && answer(pool)]).toEqual(['seen', 'agreed']);
+    });
+
     it('goes by the Nodes where there are no Leases', () => {
       const pool = Object.assign(asking([first, second]), { facts: {} });
       const voter = (status: string) => ({ status: { conditions: [{ type: 'EtcdIsVoter', status }] } });
@@ -199,3 +207,25 @@ it.each(['node-role.kubernetes.io/etcd', 'node-role.kubernetes.io/master', 'node
     expect([pool.after(0), pool.update(first), pool.update(second)]).toEqual([1, 2, 3]);
   },
 );
+
+it.each([
+  ['control-plane', 'master', 'etcd kube-apiserver', 'kube-apiserver', 0],
+  ['control-plane', 'master', 'etcd kube-apiserver', 'etcd kube-apiserver', 1],
+  ['control-plane etcd', 'etcd', 'etcd kube-apiserver', '', 0],
+  ['control-plane etcd', 'etcd', 'etcd kube-apiserver', 'etcd', 1],
+  ['control-plane etcd', 'control-plane', 'etcd kube-apiserver', '', 0],
+  ['control-plane etcd', 'control-plane', 'etcd kube-apiserver', 'kube-apiserver', 1],
+])('members with the roles %j and %j, which run %j and %j: the first starts: %j', (roles, otherRoles, runs, otherRuns, started) => {
+  const pool = kinds.InPlacePool({}, 2);
+  const words = (text: string): string[] => text.split(' ').filter(Boolean);
+  const member = (name: string, its: string, components: string) => {
+    pool.change(name, { metadata: { labels: Object.fromEntries(words(its).map((role) => [`node-role.kubernetes.io/${role}`, ''])) } });
+    return words(components).map((component) => ({
+      ...podOf('Node', component, name),
+      metadata: { name: `${component}-${name}`, namespace: 'kube-system', annotations: { 'kubernetes.io/config.mirror': 'hash' } },
+    }));
+  };
+  pool.pods = [...member(first, roles, runs), ...member(second, otherRoles, otherRuns)];
+  pool.after(0);
+  expect(pool.started.filter((name) => name === first)).toHaveLength(started);
+});
