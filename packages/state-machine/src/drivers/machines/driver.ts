@@ -150,9 +150,9 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
     const member = members().get(name);
     if (member === undefined) {
       const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
-      if (orphan !== undefined) return removalOfLeaving(orphan, decodeNode(orphan), uid);
-      // A scale-down leaves the pool short of nothing.
-      return missingNodes(view) > 0 ? 'unseen' : undefined;
+      const shown = orphan && removalOfLeaving(orphan, decodeNode(orphan), uid);
+      // A scale-down leaves the pool short of nothing. A Node that outlasts its Machine comes from a lagging watch, and may only look well.
+      return shown !== 'unexplained' && missingNodes(view) > 0 ? 'unseen' : shown;
     }
     const { node, state, phase, deployment } = member;
     const isLeavingPool = member.isGoing || member.isScaledDown || isLeaving(deployment);

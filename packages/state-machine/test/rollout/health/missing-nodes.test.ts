@@ -210,3 +210,12 @@ it('hibernation during a soak is no failure', () => {
   for (const name of [first, second, third, fourth]) pool.removeNode(name).register(`woken-${name}`);
   expect([pool.after(600), pool.plan().state]).toEqual([1, 'done']);
 });
+
+it('a soaking canary whose Machine is gone counts as lost, although a lagging watch still shows its Node', () => {
+  const pool = new Controlled(soak, 1);
+  pool.update(first);
+  pool.control = { ...pool.control, machines: [] };
+  pool.after(1);
+  pool.remove(first).after(600);
+  expect([pool.report().isComplete, pool.said()]).toEqual([false, expect.stringContaining('NODE_LOST: node-01')]);
+});
