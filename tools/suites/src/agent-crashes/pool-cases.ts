@@ -23,15 +23,26 @@ const rowsWithOutage: readonly Row[] = [
   ['kill', 'outage-report', 'after:rename:state/journal.json:10', 'prepare ready apply boot killed:report online successful'],
 ];
 
-const poolCase = ([ending, name, point, expected]: Row, hasOutage: boolean) => ({
+/** An agreement may be old after a crash, so the agent asks again. */
+const rowsWithQuorum: readonly Row[] = [
+  ['kill', 'before-asking', 'after:exit:supervisor:2', 'prepare ready apply killed:apply agreed boot successful'],
+  ['kill', 'asked', 'after:PATCH:/api/v1/nodes/node-1:5', 'prepare ready apply killed:reboot agreed boot successful'],
+  ['kill', 'agreed', 'before:run:systemctl:reboot:1', 'prepare ready apply agreed killed:reboot agreed boot successful'],
+];
+
+const poolCase = ([ending, name, point, expected]: Row, twist?: 'outage' | 'quorum') => ({
   name: `pool/${ending}/${name}`,
   run: async (setup: Setup): Promise<readonly string[]> => {
     let rollout: PoolRollout | undefined;
     const bare = { ...setup, image: bareImage };
-    const { problems } = await playWith(bare, (machine) => (rollout = new PoolRollout(machine, hasOutage)), { ending, point });
+    const { problems } = await playWith(bare, (machine) => (rollout = new PoolRollout(machine, twist)), { ending, point });
     const found = rollout?.events.join(' ');
     return found === expected ? problems : [`expected "${expected}", found "${found}"`, ...problems];
   },
 });
 
-export const poolCases = [...rows.map((row) => poolCase(row, false)), ...rowsWithOutage.map((row) => poolCase(row, true))];
+export const poolCases = [
+  ...rows.map((row) => poolCase(row)),
+  ...rowsWithOutage.map((row) => poolCase(row, 'outage')),
+  ...rowsWithQuorum.map((row) => poolCase(row, 'quorum')),
+];

@@ -38,10 +38,13 @@ export class PoolRollout implements Driver {
   #pauseEnd: number | undefined;
   readonly #revision: string;
 
-  /** With `hasOutage`, the API server is away from the start of `apply` until a while after the reboot. */
+  /**
+   * @param twist `outage`: the API server is away from the start of `apply` until a while after the reboot. `quorum`: the agent has to ask
+   * before it reboots.
+   */
   constructor(
     private readonly machine: Machine,
-    private readonly hasOutage: boolean,
+    private readonly twist?: 'outage' | 'quorum',
   ) {
     const { configFile, disk, server, cluster } = machine;
     const config = { inPlacePools: true, nodeName, root: disk.root, kubeconfig: agentKubeconfig, systemctl: ['test-systemctl'] };
@@ -63,7 +66,7 @@ export class PoolRollout implements Driver {
     if (operation === 'command install apply') this.#system = '1.1.0';
     if (operation !== 'command begin apply') return;
     this.events.push('apply');
-    if (!this.hasOutage) return;
+    if (this.twist !== 'outage') return;
     // After a lost connection the client would wait in real time, while virtual time runs on.
     this.#endOutage ??= server.faults.add({ effect: { type: 'error', code: 503 } });
     server.watches.drop('reset');
@@ -93,6 +96,11 @@ export class PoolRollout implements Driver {
       return 'waiting';
     }
     if (result !== undefined) return this.#hasPaused(now) ? 'over' : 'waiting';
+    if (node.metadata?.annotations?.[marks.reboot] === 'asked') {
+      if (!this.#hasPaused(now)) return 'waiting';
+      this.events.push('agreed');
+      return this.#patch({ metadata: { annotations: { [marks.reboot]: 'agreed' } } });
+    }
     if (ready || hostReportOf(node)?.state !== 'outdated') return 'waiting';
     if (request === undefined) {
       const text = JSON.stringify({ owner: 'test', checksum: this.#revision, since: new Date(now).toISOString() });
@@ -102,7 +110,8 @@ export class PoolRollout implements Driver {
     if (target === undefined) return this.#advance(now, 'template-changed', 'slot-granted');
     if (!this.#hasPaused(now)) return 'waiting';
     this.events.push('ready');
-    return this.#advance(now, 'drained');
+    this.#advance(now, 'drained');
+    return this.twist === 'quorum' ? this.#patch({ metadata: { annotations: { [marks.reboot]: 'ask' } } }) : 'changed';
   }
 
   #hasPaused(now: number): boolean {
