@@ -25,8 +25,8 @@ export const plainNodeRows = {
 
 const [nodes, pods, memoryMebibytes, mostWrites] = [5_000, 100_000, 256, 12];
 
-/** The status is written at the start and at the end, however many nodes are updated. */
-const writesPerRollout = 2;
+/** The status is written at the start, when the staging begins and at the end, however many nodes are updated. */
+const writesPerRollout = 3;
 
 /** The record is written for each wave, so one node at a time costs the most. */
 const rollouts = [
