@@ -12,7 +12,7 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { knownPools } from '../pools/find-pool.js';
+import { knownPools, refuseStranded } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -28,6 +28,7 @@ export async function execute(call: Call): Promise<void> {
   const pools = reportPools(loaded, policy, nowOf(call));
   const answer = answerOf(subject, pools);
   if (answer === undefined) {
+    if (!call.flags.filename) refuseStranded(loaded, subject);
     const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
     const isInNoPool = pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
     throw new Problem('NODE_UNKNOWN', {

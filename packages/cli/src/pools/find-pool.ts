@@ -4,6 +4,8 @@ import {
   assignmentOf,
   conductorLease,
   type ConductorSnapshot,
+  decodeNode,
+  planOrphanedNodes,
   type Leader,
   type PodQuestion,
   type PoolObjects,
@@ -123,6 +125,7 @@ export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember 
   return (name) => {
     const member = byName.get(name);
     if (member !== undefined) return member;
+    refuseStranded(loaded, name);
     const overlap = overlapOf(loaded, name);
     if (overlap !== undefined)
       throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: overlap, help: "change the node's labels, or a nodeSelector" });
@@ -139,4 +142,21 @@ export function overlapOf({ objects: { nodes, inPlacePools = [] } }: LoadedPools
   const node = nodes.find((each) => nameOf(each) === name);
   const selectedBy = node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
   return selectedBy.length > 1 ? `the pools ${listed(selectedBy)} select the node, so none of them updates it` : undefined;
+}
+
+/** The failed nodes that a deleted InPlacePool has left behind. */
+export function strandedNodes(loaded: LoadedPools) {
+  const { nodes, inPlacePools = [], areInPlacePoolsHidden } = loaded.objects;
+  return (areInPlacePoolsHidden === true ? [] : nodes).flatMap((node) => {
+    const [name, { phase, marks: found }] = [nameOf(node), decodeNode(node)];
+    if (phase !== 'Failed' || planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0) return [];
+    const detail = `its update has failed (${found.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
+    const help = `create the pool again, or check the host and run kubectl inplace release ${name} --failed`;
+    return assignmentOf(node, inPlacePools).selectedBy.length > 0 ? [] : { where: `node/${name}`, detail, help };
+  });
+}
+
+export function refuseStranded(loaded: LoadedPools, name: string): void {
+  const found = strandedNodes(loaded).find(({ where }) => where === `node/${name}`);
+  if (found !== undefined) throw new Problem('NODE_UNKNOWN', found);
 }

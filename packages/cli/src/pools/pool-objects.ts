@@ -5,7 +5,7 @@ import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { type ClusterObjects, hasClaims, type LoadedPools, membersOf, type NeededPods } from './find-pool.js';
+import { type ClusterObjects, hasClaims, type LoadedPools, membersOf, type NeededPods, strandedNodes } from './find-pool.js';
 import { obeysInPlacePools } from './in-place-facts.js';
 import { isLeaseOfPool, poolsIn } from './kinds/kinds.js';
 
@@ -69,6 +69,9 @@ export const noPools = 'No in-place pools found.';
 export function tellUnknowns(call: Call, loaded: LoadedPools): void {
   const notes = [hiddenPools(call, loaded) ?? [], loaded.pools.flatMap((pool) => pool.unknowns(call))].flat();
   for (const note of new Set(notes)) writeLine(call.stderr, `note: ${note}`);
+  // Files may simply lack the pool.
+  for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(loaded))
+    writeLine(call.stderr, `warning: ${where}: ${detail}; ${help}`);
 }
 
 /** A note if nodes obey InPlacePools that are not among the objects. */

@@ -73,6 +73,8 @@ it("takes a name that pools of both kinds have for Gardener's", async () => {
 it('releases a failed node only once no pool selects it', async () => {
   expect(await run('release w2 --failed')).toMatchObject({ code: 1, stderr: expect.stringContaining('the InPlacePool workers selects') });
   landscape.cluster.store.remove(resources.inPlacePools, { name: 'workers' });
+  for (const line of ['status', 'explain w2', 'retry w2 --yes'])
+    expect((await run(line)).stderr).toMatch(/its update has failed \(disk full\), and its InPlacePool is gone.*release w2 --failed/s);
   expect((await run('release w2 --failed --dry-run=server')).stdout).toBe('node/w2 released (server dry run)\n');
   expect(landscape.node('w2').metadata?.annotations?.[marks.target]).toBeDefined();
   expect(await run('release w2 --failed')).toEqual({ code: 0, stdout: 'node/w2 released\n', stderr: '' });
