@@ -15,6 +15,7 @@ import { giveBack } from '../../rollout/steps/release.js';
 import type { Selection } from '../../rollout/steps/select.js';
 import { parseTarget } from './assignment.js';
 import { conditionsOf, wasComplete } from './conditions.js';
+import { illMark } from './memory.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
 import { summaryOf } from './summary.js';
@@ -118,9 +119,10 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollou
   });
 
 function illMarks({ rollout }: PoolRollout): readonly Decision[] {
-  const { ill } = rollout.starts().progress ?? rollout.starts().memory ?? {};
+  const { ill, wasReady } = rollout.starts().progress ?? rollout.starts().memory ?? {};
   return decideEach(rollout.nodes, ({ name, node }) => {
-    const wanted = own(ill, name) === undefined ? undefined : rollout.id;
+    const wanted =
+      own(ill, name) === undefined ? undefined : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
     const writes = annotationsOf(node)[marks.ill] === wanted ? [] : [annotateNode(node, { [marks.ill]: wanted ?? null })];
     return decide('configure', `Node/${name}`, wanted === undefined ? 'the node is no longer ill' : 'the node is ill', writes);
   });

@@ -17,6 +17,7 @@ import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/reco
 import { quoted } from '../../rollout/status/evidence.js';
 import { parseTarget, poolId, revisionOf } from './assignment.js';
 import { parseNodesRecord, rolloutOfNodes } from './driver.js';
+import { memoryOnNodes } from './memory.js';
 import { answerOf, hasRun, oldAgentOn, overlapOn, targetOf } from './reports.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
@@ -79,8 +80,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
   const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
-  const marked = record === undefined ? selected.filter((node) => marks.ill in annotationsOf(node)) : [];
-  const memory = marked.length === 0 ? record?.memory : { ill: Object.fromEntries(marked.map((node) => [nameOf(node), ''])) };
+  const memory = record === undefined ? memoryOnNodes(selected) : record.memory;
   const { tracked: tracks = [], ill = {}, canaries = [], soakingSince, soakedAt, targets } = { ...memory, ...record?.progress };
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
   const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
