@@ -67,8 +67,9 @@ export interface Starts {
   /** Nodes whose health the answer rests on. */
   readonly reliesOn: readonly string[];
   readonly calls: readonly Call[];
-  /** Canaries whose soak has not ended. */
+  /** Canaries whose soak has not ended, or whose trial is still due. */
   readonly soaking: readonly string[];
+  readonly isTrialDue?: boolean;
   /** When the answer changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
   readonly warnings?: readonly WindowWarning[];

@@ -23,6 +23,8 @@ export const podOf = (kind: string, owner: string, nodeName: string, status: obj
 
 export const unready = { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-01T00:00:00Z' }] };
 
+let lastVersion = 0;
+
 export type Control = Pick<PoolSnapshot, 'deployments' | 'machineSets' | 'machines'>;
 
 export interface Report {
@@ -236,7 +238,12 @@ export abstract class Rollout {
         hasWritten ||= !write.verb.startsWith('check');
       }
     const { deployments, machineSets, machines, nodes, pods = [] } = server.snapshot();
-    [this.control, this.nodes] = [{ deployments, machineSets, machines }, nodes];
+    // Each rehearsal counts its versions from the start, and an API server never repeats one.
+    const versioned = (node: Node): Node =>
+      /^[1-9]\d*$/.test(node.metadata?.resourceVersion ?? '')
+        ? { ...node, metadata: { ...node.metadata, resourceVersion: `v${(lastVersion += 1)}` } }
+        : node;
+    [this.control, this.nodes] = [{ deployments, machineSets, machines }, nodes.map(versioned)];
     this.pods = this.pods.filter((pod) => pods.some((each) => nameOf(each) === nameOf(pod)));
     return hasWritten;
   }

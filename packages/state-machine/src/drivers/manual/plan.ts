@@ -91,7 +91,7 @@ export function decideConductor(
   const isChanged = record !== undefined && stored.ok && record !== stored.value;
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
-  const soaking = isSoaking ? gate.progress.canaries : [];
+  const soaking = isSoaking || gate.isTrialDue === true ? gate.progress!.canaries : [];
   const { open, close } = closingWrites(view, snapshot.pool, gate, now);
   const leavers = view.otherNodes.filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner).map(observeNode);
   const draining = (): readonly DrainingWrite[] => [

@@ -9,7 +9,7 @@ import { illnessBlocker } from '../observe/illness.js';
 import { type Observation, rememberedNodes } from '../observe/observe.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../observe/soak.js';
 import { verdictBlocker } from '../observe/tracks.js';
-import { trialBlocker } from '../observe/trial.js';
+import { objections, trialBlocker } from '../observe/trial.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -38,7 +38,7 @@ export function illNodes({ findings, verdicts }: Observation): BlockerOfPolicy |
 export const trialRunning = (seen: Observation): BlockerOfPolicy | undefined =>
   seen.progress.trial === undefined || seen.progress.trial.outcome !== undefined
     ? undefined
-    : (trialBlocker(seen.progress.trial, seen) as Blocker as BlockerOfPolicy);
+    : (trialBlocker(seen.progress.trial, objections(seen.progress, seen)) as Blocker as BlockerOfPolicy);
 
 /** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');

@@ -2,12 +2,11 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
-import { blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { dueTrial } from '../observe/trial.js';
+import { dueTrial, whyNotTried } from '../observe/trial.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -141,8 +140,7 @@ function trial(queue: Queue, seen: Observation) {
   if (isTrial === undefined) return {};
   const loaded = new Set(eligible(queue).flatMap(({ name, node }) => (isTrial(name) ? node : [])));
   if (seen.progress.unproven === undefined || queue.repairs.length > 0) return loaded.size === 0 ? {} : { room: 1, loaded };
-  const blocker = blocked('CANARY_TRIAL', 'a pod that failed on an updated node has moved away, so the node that it runs on goes next');
-  return { room: 1, ...sift(queue, (node) => (loaded.has(node) ? undefined : (blocker as Blocker as BlockerOfPolicy))) };
+  return { room: 1, ...sift(queue, (node) => whyNotTried(seen.context, seen.progress, nameOf(node)) as BlockerOfPolicy | undefined) };
 }
 
 function turns({ nodes, halt }: Queue, { context, progress }: Observation) {

@@ -5,7 +5,7 @@ import { timestamp } from '../../objects/time.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { isRecent } from '../observe/illness.js';
 import { memoryOf, type Observation, observe } from '../observe/observe.js';
-import { dueTrial, movedPods } from '../observe/trial.js';
+import { dueTrial, objections } from '../observe/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
 import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
 import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
@@ -62,13 +62,17 @@ export function decideStarts(given: StartContext): Starts {
   );
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
-  const soaking = hasSoaked(progress, context.rules) ? [] : progress.canaries;
+  const isTrial = dueTrial(context, progress, seen);
+  const isTrialDue =
+    isTrial !== undefined && (trialRunning({ ...seen, progress }) !== undefined || waiting.some(({ name }) => isTrial(name)));
+  const soaking = hasSoaked(progress, context.rules) && !isTrialDue ? [] : progress.canaries;
   return {
     start,
     skipped,
     verdicts,
     calls,
     soaking,
+    isTrialDue,
     requeueAt,
     progress,
     reliesOn: withControlPlane(given, reliesOn, start),
@@ -77,7 +81,9 @@ export function decideStarts(given: StartContext): Starts {
     warnings: [...windowWarnings(context, observed), ...(observed.trial?.outcome === 'idle' ? [idleCanary(observed)] : [])],
     memory: given.isStanding && given.progress === undefined ? lastingMemory(seen) : undefined,
     trial: trialRunning(seen),
-    harm: movedPods(seen).flatMap(({ node, stage, cause }) => (stage === 'failed' ? `on updated node ${node.name}, ${cause}` : []))[0],
+    harm: objections(observed, seen).flatMap(({ node, stage, cause }) =>
+      stage === 'failed' ? `on updated node ${node.name}, ${cause}` : [],
+    )[0],
   };
 }
 
@@ -147,7 +153,7 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
   const isSecondSoak = isMissing && isOver && workers.length > 0;
   const canaries = isSecondSoak ? workers : isMissing && !isOver ? [...progress.canaries, ...ours] : progress.canaries;
   const isTrial = dueTrial(context, progress, seen);
-  const tried = isTrial && ours.find(isTrial);
+  const [tried, { unproven }] = [isTrial && ours.find(isTrial), progress];
   const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
   const isWaitedFor = policy.waitForPods === true;
   return {
@@ -155,7 +161,7 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
     running,
     canaries,
     ...(isSecondSoak && { soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy: undefined }),
-    ...(tried !== undefined && { trial: { node: tried } }),
+    ...(tried !== undefined && { trial: { node: tried }, unproven: unproven && { ...unproven, tries: (unproven.tries ?? 0) + 1 } }),
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
     ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),

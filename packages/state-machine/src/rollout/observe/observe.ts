@@ -43,7 +43,7 @@ export function observe(given: StartContext): Observation {
   const context = withVerdicts(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const trial = observeTrial(given, base, health);
-  const unproven = trial?.outcome === base.trial?.outcome || trial === undefined ? observeUnproven(given, base, health) : undefined;
+  const unproven = observeUnproven(given, base, health);
   const observed = { ...observeNodes(context, base), ill: health.ill, trial, unproven };
   const progress = observeCanaries(context, observed, { ...tracking, ...health });
 

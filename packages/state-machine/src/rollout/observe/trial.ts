@@ -8,18 +8,20 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
+import { outageOf } from '../gates/limit.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { RolloutProgress, Trial } from '../record/progress.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import type { Finding, Health } from './illness.js';
 import { drainStartOf } from './nodes.js';
-import { loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
+import { lastingNameOf, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
 import { belongsToNode, witnessKey } from './witnesses.js';
 
 /** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */
 const calmMilliseconds = 15_000;
 /** The replacement of a StatefulSet's pod is created only after the drain. */
 const longestTrial = loadingAllowance + startupAllowance;
+const mostRepeats = 2;
 
 /** The ready pods that a drain moves to other nodes. */
 const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
@@ -28,9 +30,20 @@ const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): reado
 const triedWorkloads = (context: StartContext, { updated }: Health): ReadonlySet<string> =>
   new Set(updated.flatMap(({ name }) => witnessesOn(context, name)).map(witnessKey));
 
-/** What pods that have moved to an updated node hold against it. */
-export const movedPods = ({ findings }: Health): readonly Finding[] =>
-  findings.filter(({ node, pod }) => node.state === 'done' && pod !== undefined && !belongsToNode(pod));
+/**
+ * What pods that have moved to an updated node hold against it. During a trial, any other illness may be their doing too, and a canary that
+ * takes no pods can prove nothing.
+ */
+export function objections({ trial, canaries }: RolloutProgress, { findings, updated }: Health): readonly Finding[] {
+  const isRunning = trial !== undefined && trial.outcome === undefined;
+  const counts = ({ node, pod, stage }: Finding): boolean =>
+    node.state === 'done' && ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
+  const away = updated.filter((each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady));
+  return [
+    ...findings.filter(counts),
+    ...away.map((node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const),
+  ];
+}
 
 /** Returns a function that says whether a node's drain would be the trial. Undefined if none is due. */
 export function dueTrial(context: StartContext, { trial, canaries, unproven }: RolloutProgress, health: Health) {
@@ -46,23 +59,44 @@ export function dueTrial(context: StartContext, { trial, canaries, unproven }: R
 }
 
 /** A witness that has failed on an updated node is not disproved by moving away. Its node is the next to go, unless a person keeps it. */
-export function observeUnproven(context: StartContext, { unproven }: RolloutProgress, health: Health): RolloutProgress['unproven'] {
+export function observeUnproven(context: StartContext, progress: RolloutProgress, health: Health): RolloutProgress['unproven'] {
   const { rules, nodes, podsOn, setAside, time, now } = context;
-  const failing = rules.canary === 0 ? undefined : movedPods(health).find(({ stage }) => stage === 'failed');
-  if (failing !== undefined) return { witness: witnessKey(failing.pod!) };
-  if (unproven === undefined || rules.canary === 0 || triedWorkloads(context, health).has(unproven.witness)) return undefined;
+  const { unproven, wasReady, trial } = progress;
+  if (rules.canary === 0) return undefined;
+  const tries = trial?.outcome === undefined ? unproven?.tries : undefined;
+  const suspects = ({ node, pod }: Finding): readonly Pod[] =>
+    pod !== undefined && !belongsToNode(pod) ? [pod] : podsOn(node.name).filter((each) => own(wasReady, witnessKey(each)) !== undefined);
+  const [failing] = objections(progress, health).flatMap((each) => (each.stage === 'failed' ? suspects(each) : []));
+  if (failing !== undefined) return { witness: witnessKey(failing), tries };
+  if (unproven === undefined || triedWorkloads(context, health).has(unproven.witness)) return undefined;
   const { witness, missingSince = now } = unproven;
   const isNext = ({ name, node, state }: RolloutNode): boolean =>
     state === 'waiting' &&
     !setAside?.has(name) &&
     !holdBlocker(node, now) &&
     !context.isBlocked?.(node) &&
-    podsOn(name).some((pod) => witnessKey(pod) === witness && isReady(pod));
-  if (nodes.some(isNext)) return { witness };
-  return time < Date.parse(missingSince) + startupAllowance ? { witness, missingSince } : undefined;
+    podsOn(name).some((pod) => witnessKey(pod) === witness && isReady(pod) && !rules.mayChange(lastingNameOf(pod)));
+  if (nodes.some(isNext)) return { witness, tries };
+  return time < Date.parse(missingSince) + startupAllowance ? { witness, missingSince, tries } : undefined;
 }
 
-export function observeTrial(context: StartContext, { trial, wasReady }: RolloutProgress, health: Health): Trial | undefined {
+/** Why the node with an unproven witness does not start. Something that deletes its failing pods would have it drained for ever. */
+export function whyNotTried({ nodes, podsOn }: StartContext, { unproven }: RolloutProgress, name: string): Blocker | undefined {
+  const pod = podsOn(name).find((each) => witnessKey(each) === unproven?.witness && isReady(each));
+  if (pod === undefined || nodes.some(({ state }) => state === 'updating'))
+    return blocked('CANARY_TRIAL', 'a pod that failed on an updated node has moved away, so the node that it runs on goes next, alone');
+  const [workload, help] = [
+    lastingNameOf(pod),
+    'roll out a fixed version; if the version is not at fault, name the workload under mayChange',
+  ];
+  const isSpent = (unproven?.tries ?? 0) >= mostRepeats;
+  return isSpent
+    ? blocked('CANARY_TRIAL', `${workload} has failed again each time that it was tried on an updated node`, { help })
+    : undefined;
+}
+
+export function observeTrial(context: StartContext, progress: RolloutProgress, health: Health): Trial | undefined {
+  const { trial, wasReady } = progress;
   const { rules, nodeNamed, podsOn, podSelector, time, now } = context;
   const each = trial && nodeNamed(trial.node);
   if (trial === undefined || rules.canary === 0 || (each?.state === 'waiting' && each.isPending !== true)) return undefined;
@@ -71,15 +105,14 @@ export function observeTrial(context: StartContext, { trial, wasReady }: Rollout
   const { node, drainedAt = now, calmSince = now } = trial;
   if (each.state !== 'done') {
     if (each.state === 'waiting' || podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length > 0) return { node };
-    const isCalm = movedPods(health).length === 0;
+    const isCalm = objections(progress, health).length === 0;
     const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, drainedAt, calmSince: isCalm ? calmSince : undefined };
   }
   return { node, outcome: [...triedWorkloads(context, health)].some((key) => own(wasReady, key) !== undefined) ? 'ran' : 'idle' };
 }
 
-export function trialBlocker({ node, drainedAt, calmSince }: Trial, health: Health): Blocker<'CANARY_TRIAL'> {
-  const [awaited] = movedPods(health);
+export function trialBlocker({ node, drainedAt, calmSince }: Trial, [awaited]: readonly Finding[]): Blocker<'CANARY_TRIAL'> {
   const end = calmSince === undefined ? Date.parse(drainedAt ?? '') + longestTrial : Date.parse(calmSince) + calmMilliseconds;
   const detail = awaited === undefined ? '' : `: on ${awaited.node.name}, ${awaited.cause}`;
   return blocked('CANARY_TRIAL', `${node} goes alone, and is updated once its pods run on the updated nodes${detail}`, {

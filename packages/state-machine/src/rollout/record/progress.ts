@@ -122,8 +122,10 @@ export interface RolloutProgress {
   /** The nodes that have been seen ill, each with the time since when it seems well again, or an empty string. */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   readonly trial?: Trial | undefined;
-  /** A key of `wasReady` whose pod has failed on an updated node, and since when no waiting node has had a ready one. */
-  readonly unproven?: { readonly witness: string; readonly missingSince?: string | undefined } | undefined;
+  /** A key of `wasReady` whose pod has failed on an updated node, since when no waiting node has had a ready one, and its tries in a row. */
+  readonly unproven?:
+    | { readonly witness: string; readonly missingSince?: string | undefined; readonly tries?: number | undefined }
+    | undefined;
   readonly tracked?: readonly TrackedNode[] | undefined;
   /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
   readonly baselines?: readonly Baseline[] | undefined;
@@ -234,7 +236,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   wasReady: map(amount),
   ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
   trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle') }, ['node']),
-  unproven: object({ witness: text, missingSince: recent }, ['witness']),
+  unproven: object({ witness: text, missingSince: recent, tries: amount }, ['witness']),
   tracked: list(trackedNode),
   baselines: list(baselineShape),
   targets: map(text),

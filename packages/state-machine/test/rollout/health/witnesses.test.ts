@@ -240,6 +240,43 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     expect(pool.after(1)).toBe(5);
   });
 
+  it.each([
+    ['dies', notReady],
+    ['is cordoned', { spec: { unschedulable: true } }],
+  ])('is given back untouched if the canary %s meanwhile', (_, change) => {
+    const pool = drained(app('web', first, pulling));
+    pool.change(first, change).after(1);
+    expect([pool.after(60), isOrdered(pool), pool.node(second).spec?.unschedulable ?? false]).toEqual([2, false, false]);
+  });
+
+  it('a witness that keeps missing the updated nodes lets the rollout go on one node at a time', () => {
+    const pool = drained(app('web', first, crashing));
+    pool.pods = [app('web', second)];
+    pool.after(1);
+    land(pool, app('web', third)).after(0);
+    expect([pool.after(1), isOrdered(pool), pool.after(10)]).toEqual([3, true, 3]);
+    pool.update(second);
+    expect(pool.started.at(-1)).toBe(third);
+  });
+
+  it('is repeated twice at most, until a person decides', () => {
+    const pool = drained(app('web', first, crashing));
+    for (let round = 0; round < 6; round += 1) {
+      pool.pods = [app('web', second)];
+      pool.after(2);
+      if (pool.pods.length === 0) land(pool, app('web', first, crashing)).after(1);
+    }
+    expect([pool.started.length, pool.said()]).toEqual([4, expect.stringContaining('apps/web has failed again each time')]);
+    pool.policy = { ...pool.policy, mayChange: ['apps/web'] };
+    pool.after(1);
+    expect(pool.after(6)).toBeGreaterThan(4);
+  });
+
+  it('keeps the canary from the autoscaler until it has been tried', () => {
+    const pool = drained(app('web', first));
+    expect([pool.isProtected(first), pool.after(1), pool.isProtected(first)]).toEqual([true, 4, false]);
+  });
+
   it('does not wait for a workload that was not ready', () => {
     const pool = drained(app('web', first), app('other', first, noImage));
     expect([pool.after(1), isOrdered(pool)]).toEqual([4, true]);
@@ -256,4 +293,12 @@ it('a conductor stores its witnesses where the first conductors leave them alone
   land(pool, app('web', first, crashing)).after(0);
   const { progress, moreProgress } = JSON.parse(pool.record()) as { progress: string; moreProgress: object };
   expect([/wasReady|"ill"/.test(progress), moreProgress]).toEqual([false, expect.objectContaining({ ill: { [first]: '' } })]);
+});
+
+it('an InPlacePool that is created again knows the witnesses of an ill node', () => {
+  const pool = afterFirst('InPlacePool', [app('web', first)]);
+  land(pool, app('web', first, crashing)).after(0);
+  expect(pool.setRecord(undefined).after(10)).toBe(1);
+  becomes(pool, app('web', first));
+  expect(pool.after(1)).toBe(2);
 });
