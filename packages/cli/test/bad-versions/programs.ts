@@ -137,8 +137,13 @@ export const conductor =
     const wake = (): void => changed.abort();
     signal.addEventListener('abort', wake);
     for (const informer of [nodes, pods]) informer.onChange({ added: wake, updated: wake, deleted: wake });
-    const watching = Promise.all([nodes.start(signal), pods.start(signal)]);
-    await Promise.all([nodes.synced, pods.synced]);
+    const exiting = new AbortController();
+    const watching = Promise.all([nodes, pods].map((informer) => informer.start(AbortSignal.any([signal, exiting.signal]))));
+    // A first list that an outage has hit is retried in real time, while virtual time runs on. So the program exits instead.
+    if (!(await Promise.race([Promise.all([nodes.synced, pods.synced]), sleep(clock, minute, signal)]))) {
+      exiting.abort();
+      return void (await watching);
+    }
 
     let answers: Readonly<Record<string, CallAnswer>> = {};
     const answer = async ({ id, kind, node, when }: Call): Promise<readonly [string, CallAnswer]> => {
