@@ -1,9 +1,9 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
-import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
+import { type InPlacePool, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { hasOpenAttempt } from '../../node/history.js';
 import { hostReportOf } from '../../node/host-report.js';
-import { annotationsOf, readMarks } from '../../node/marks.js';
+import { readMarks } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, nameOf, own } from '../../objects/helpers.js';
