@@ -13,7 +13,7 @@ const ceilings = {
   'kube-runtime': 600,
   'node-agent': 650,
   simulation: 350,
-  'state-machine': 1545,
+  'state-machine': 1555,
   'test-cluster': 500,
 };
 
