@@ -69,6 +69,7 @@ export interface Starts {
   readonly calls: readonly Call[];
   /** Canaries whose soak has not ended, or whose trial is still due. */
   readonly soaking: readonly string[];
+  /** No drain has moved pods to the canaries yet, so they stay protected after their soak. */
   readonly isTrialDue?: boolean;
   /** When the answer changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;

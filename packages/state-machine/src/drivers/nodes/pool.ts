@@ -1,5 +1,5 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
-import { type InPlacePool, type Node } from '@gardener-inplace/api';
+import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { hasOpenAttempt } from '../../node/history.js';
 import { hostReportOf } from '../../node/host-report.js';
