@@ -39,6 +39,8 @@ export type FaultEffect =
   | { readonly type: 'stale'; readonly resourceVersion: string }
   /** A replica that is behind: 504 with cause ResourceVersionTooLarge. */
   | { readonly type: 'behind' }
+  /** Every event of a watch arrives this late. */
+  | { readonly type: 'lag'; readonly milliseconds: number }
   /** The watch answers 200, then: ends cleanly, is reset, is cut in the middle of a line, goes silent, or says 410 in the stream. */
   | {
       readonly type: 'watch';

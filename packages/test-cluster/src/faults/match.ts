@@ -6,7 +6,7 @@ const writes: readonly Verb[] = ['create', 'update', 'patch', 'delete', 'deletec
 /** What an effect can happen to; undefined where it can happen to everything. */
 function verbsOf(effect: FaultEffect): readonly Verb[] | undefined {
   if ('afterWrite' in effect && effect.afterWrite) return writes;
-  if (effect.type === 'watch') return ['watch'];
+  if (effect.type === 'watch' || effect.type === 'lag') return ['watch'];
   if (effect.type === 'stale') return reads;
   if (effect.type === 'drip') return [...reads, ...writes, 'discovery'];
   return undefined;
@@ -28,6 +28,7 @@ function lackOf(effect: FaultEffect): string | undefined {
   if (effect.type === 'error' && !(Number.isInteger(effect.code) && effect.code >= 200 && effect.code <= 599)) {
     return `a code from 200 to 599, not ${effect.code}`;
   }
+  if (effect.type === 'lag' && !(effect.milliseconds >= 0)) return `milliseconds, not ${effect.milliseconds}`;
   if (effect.type === 'drip' && !(effect.bytes >= 1)) return `at least 1 byte at a time, not ${effect.bytes}`;
   if (effect.type === 'stale' && !/^\d+$/.test(effect.resourceVersion)) {
     return `a whole number as resourceVersion, not ${effect.resourceVersion}`;

@@ -11,6 +11,7 @@ import type { ServerContext } from '../server-context.js';
 import { answerObject, answerStatus } from '../verbs/answers.js';
 import { dispatch } from '../verbs/dispatch.js';
 import { openWatch } from '../watch/open-watch.js';
+import { lagging } from '../watch/watch-stream.js';
 import type { WatchHub } from '../watch/watch-hub.js';
 import type { Answer, ApiRequest } from './api-request.js';
 import { readBody } from './read-body.js';
@@ -141,7 +142,8 @@ async function plainAnswer(
     return answerObject(200, found);
   }
   if (request.verb === 'watch') {
-    openWatch(context, request, { hub, begin: () => watchSink(response), fault: fault?.type === 'watch' ? fault : undefined });
+    const begin = () => (fault?.type === 'lag' ? lagging(watchSink(response), fault.milliseconds) : watchSink(response));
+    openWatch(context, request, { hub, begin, fault: fault?.type === 'watch' ? fault : undefined });
     return undefined;
   }
   return dispatch(context, request, fault?.type === 'stale' ? Number(fault.resourceVersion) : undefined);

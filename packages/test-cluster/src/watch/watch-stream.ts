@@ -10,6 +10,14 @@ export interface WatchSink {
   onClose(listener: () => void): void;
 }
 
+/** Timers of equal length fire in order. They do not keep the process alive. */
+export function lagging(sink: WatchSink, milliseconds: number): WatchSink {
+  let isClosed = false;
+  sink.onClose(() => void (isClosed = true));
+  const later = (act: () => void): void => void setTimeout(() => isClosed || act(), milliseconds).unref();
+  return { ...sink, write: (text) => later(() => sink.write(text)), end: (text) => later(() => sink.end(text)) };
+}
+
 /** A sink that lets a fault play out once its number of events has passed. Bookmarks are not events. */
 export interface WatchStream {
   event(line: string): void;

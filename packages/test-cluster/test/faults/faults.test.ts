@@ -283,6 +283,18 @@ describe('watches', () => {
     expect(await next).toBeUndefined();
   });
 
+  it('lag behind the writes, and keep their order', async () => {
+    const server = await cluster();
+    const end = server.faults.add({ effect: { type: 'lag', milliseconds: 500 } });
+    const late = await watch(server, configMaps);
+    end();
+    const prompt = await watch(server, configMaps);
+    const lateEvents = late.take(2);
+    const firsts = Promise.race([lateEvents.then(() => 'late'), prompt.take(2).then(() => 'prompt')]);
+    for (const name of ['a', 'b']) await send(server, 'POST', configMaps, configMap(name));
+    expect([await firsts, await lateEvents]).toEqual(['prompt', ['ADDED a', 'ADDED b']]);
+  });
+
   it('say 410 inside the stream', async () => {
     const { stream, write } = await troubled('expired', 1);
     await write('a');
