@@ -125,3 +125,21 @@ describe('a simulated kubelet', () => {
     expect(sightings.size).toBe(1);
   });
 });
+
+it('a server that drops declared features holds up nothing, and is not asked again and again', async () => {
+  world = await startWorld();
+  const [sent, warnings] = [[] as unknown[], [] as unknown[]];
+  const patch: typeof world.client.patch = (resource, object, { type, body }, options) => {
+    const { status } = body as Node;
+    if (resource === resources.nodes && status !== undefined) sent.push(status.declaredFeatures);
+    const kept = status === undefined ? body : { ...(body as Node), status: { ...status, declaredFeatures: undefined } };
+    return world.client.patch(resource, object, { type, body: kept } as never, options);
+  };
+  const log = { ...silentLogger, warn: (...said: unknown[]) => void warnings.push(said[1]) };
+  kubelets = startKubelets({ client: { ...world.client, patch }, log, podStartMilliseconds: 1 }, world.signal);
+  kubelets.join(nodeNamed('n1'), memoryHost({ osImage: 'Linux', kubeletVersion: '1.36.2' }));
+  await world.client.create(resources.pods, podOnNode());
+  await world.until(() => pod()?.status?.phase === 'Running' && !node()?.spec?.taints?.length);
+  expect([sent[0], warnings]).toEqual([expect.any(Array), [expect.stringContaining('does not store declared features')]]);
+  expect(sent.length).toBeLessThan(4);
+});

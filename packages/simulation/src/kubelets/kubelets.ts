@@ -44,6 +44,8 @@ interface Seat {
   hasRegistered: boolean;
   /** The host's taints as last seen on the Node, so that they can be removed again. */
   taints: readonly Taint[];
+  /** The features that it has declared, if the server did not store them. */
+  dropped?: readonly string[] | undefined;
 }
 
 /**
@@ -57,6 +59,7 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
   const nodes = createInformer<Node>(client, resources.nodes);
   const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] } });
   const seats = new Map<string, Seat>();
+  let hasWarned = false;
 
   const reconcile = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const seat = seats.get(name);
@@ -69,16 +72,11 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
     if (hasLeft()) return;
     if (node === undefined) return { againAfterMilliseconds: 50 };
     seat.hasRegistered = true;
-    const status = nodeStatus(node, seat.manifest, facts, { now: new Date(clock.now()).toISOString(), tellsDown });
-    const taints = facts.isUp ? nodeTaints(node, facts.taints ?? [], seat.taints) : undefined;
-    if (status !== undefined) {
-      await client.patch(resources.nodes, { name }, { type: 'strategic', body: { status } }, { signal: abort, subresource: 'status' });
-    }
-    if (hasLeft()) return;
+    const reported = await report(seat, node, facts, abort);
+    const taints = facts.isUp && !hasLeft() ? nodeTaints(reported, facts.taints ?? [], seat.taints) : undefined;
     if (taints !== undefined) {
-      const body = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints } };
-      if (status === undefined) await client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort });
-      else return { againAfterMilliseconds: 10 };
+      const body = { metadata: { resourceVersion: reported.metadata?.resourceVersion }, spec: { taints } };
+      await client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal: abort });
     }
     if (!facts.isUp || hasLeft()) return;
     seat.taints = facts.taints ?? [];
@@ -87,6 +85,20 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
       { client, pods: pods.byIndex('node', name), facts, podStartMilliseconds, podStopMilliseconds, now: clock.now(), sightings },
       abort,
     );
+  };
+
+  /** An API server without declared features drops them. They then count as reported, as for a real kubelet. */
+  const report = async (seat: Seat, node: Node, facts: HostFacts, abort: AbortSignal): Promise<Node> => {
+    const known = seat.dropped === undefined ? node : { ...node, status: { declaredFeatures: seat.dropped, ...node.status } };
+    const status = nodeStatus(known, seat.manifest, facts, { now: new Date(clock.now()).toISOString(), tellsDown });
+    if (status === undefined) return node;
+    const [name, patch] = [node.metadata?.name ?? '', { type: 'strategic', body: { status } }] as const;
+    const stored = await client.patch<Node>(resources.nodes, { name }, patch, { signal: abort, subresource: 'status' });
+    const isDropped = Boolean(status.declaredFeatures?.length) && stored.status?.declaredFeatures === undefined;
+    if (isDropped && !hasWarned) log.warn({ node: name }, 'The API server does not store declared features, so no node shows any');
+    hasWarned ||= isDropped;
+    seat.dropped = isDropped ? status.declaredFeatures : undefined;
+    return stored;
   };
 
   /** Creates the Node. A machine that left meanwhile takes it along, or it would stand forever. */
