@@ -37,7 +37,8 @@ const { values } = parseArgs({
 const effort = values.smoke ? { rounds: 6, roundMs: 60, warmUpMs: 400 } : { rounds: 9, roundMs: 300, warmUpMs: 1_000 };
 
 const readable = ({ name, input, unit = 'µs', ours, peer, floor, ratio, goal, met, informs }: Row): string => {
-  const verdict = met === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
+  const verdict = met === undefined || goal === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
+  if (Number.isNaN(ours)) return `${name} ${input}`;
   if (informs) return `${name} (${input}): ${ours} ${unit}${verdict}`;
   const other = peer === undefined ? floor : peer;
   const against =
@@ -51,28 +52,46 @@ const isAsked = (name: string): boolean => {
   return name.includes(values.only);
 };
 
-async function* rows(): AsyncGenerator<Row> {
-  for (const comparison of comparisons(values.smoke)) if (isAsked(comparison.name)) yield measure(comparison, effort);
+type Measurement = () => Row | Promise<Row> | Iterable<Row> | AsyncIterable<Row>;
+
+const [isLong, hasProc] = [!values.smoke, !values.smoke && process.platform === 'linux'];
+
+/** The names of its rows, whether it can run here, and how. */
+const measurements: readonly (readonly [readonly string[], boolean, Measurement])[] = [
+  ...[...comparisons(values.smoke)].map((comparison) => [[comparison.name], true, () => measure(comparison, effort)] as const),
   // A short run only informs: it is too short for figures that near a goal.
-  if (isAsked(planRow)) yield* planGrowth(effort, values.smoke ? undefined : 13);
-  if (isAsked(memoryRow)) yield featureMemory();
-  if (isAsked('informer')) yield* informerCache(values.smoke);
-  if (isAsked(slowListRow)) yield await slowList();
-  if (!values.smoke && isAsked('reading a JSON file')) yield await jsonFile();
-  if (isAsked(lightnessRows.size)) yield installedSize();
-  if (!values.smoke && isAsked(lightnessRows.start)) yield validateStart();
-  if (isAsked(readRows.bytes)) yield* downloadedBytes();
-  if (!values.smoke && isAsked(readRows.memory)) yield* serverMemory();
-  if (Object.values(dumpRows).filter(isAsked).length > 0) yield* dumps(values.smoke);
-  if (!values.smoke && isAsked(rolloutTimeRow)) yield* rolloutTimes();
-  if (!values.smoke && isAsked(totalWorkRow)) yield* timesAgainstWork();
-  if (isAsked(evictionRows.simulated)) yield await simulatedEvictions();
-  if (!values.smoke && isAsked(evictionRows.real)) yield* realEvictions();
-  if (!values.smoke && isAsked('fleet')) yield* fleet();
-  if (!values.smoke && process.platform === 'linux' && isAsked(controllerMemoryRow)) yield* controllerMemory();
-  if (!values.smoke && process.platform === 'linux' && Object.values(conductorRows).filter(isAsked).length > 0) yield* conductorCost();
-  if (!values.smoke && process.platform === 'linux' && Object.values(plainNodeRows).filter(isAsked).length > 0) yield* plainNodes();
-  if (!values.smoke && process.platform === 'linux' && isAsked(idleAgentRow)) yield* idleAgent();
+  [[planRow], true, () => planGrowth(effort, values.smoke ? undefined : 13)],
+  [[memoryRow], true, featureMemory],
+  [['informer'], true, () => informerCache(values.smoke)],
+  [[slowListRow], true, slowList],
+  [['reading a JSON file'], isLong, jsonFile],
+  [[lightnessRows.size], true, installedSize],
+  [[lightnessRows.start], isLong, validateStart],
+  [[readRows.bytes], true, downloadedBytes],
+  [[readRows.memory], isLong, serverMemory],
+  [Object.values(dumpRows), true, () => dumps(values.smoke)],
+  [[rolloutTimeRow], isLong, rolloutTimes],
+  [[totalWorkRow], isLong, timesAgainstWork],
+  [[evictionRows.simulated], true, simulatedEvictions],
+  [[evictionRows.real], isLong, realEvictions],
+  [['fleet'], isLong, fleet],
+  [[controllerMemoryRow], hasProc, controllerMemory],
+  [Object.values(conductorRows), hasProc, conductorCost],
+  [Object.values(plainNodeRows), hasProc, plainNodes],
+  [[idleAgentRow], hasProc, idleAgent],
+];
+
+/** A measurement that throws is a failed row, and the later ones still run. */
+async function* rows(): AsyncGenerator<Row> {
+  for (const [names, canRun, take] of measurements) {
+    if (!canRun || names.filter(isAsked).length === 0) continue;
+    try {
+      const taken = await take();
+      yield* 'name' in taken ? [taken] : taken;
+    } catch (error) {
+      yield { name: names.join(', '), input: `failed: ${String(error)}`, ours: Number.NaN, informs: true, met: false };
+    }
+  }
 }
 
 /** A row is skipped if it has a goal but its peer is missing. A short run does without the peers that Go builds. */
