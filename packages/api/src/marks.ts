@@ -147,6 +147,8 @@ export const marks = {
   poolRecord: 'inplace.gardener.cloud/pool-record',
   /** On the Lease of a pool under `runNodeRollout`: a label to find it by, and an annotation that describes the pool, as JSON. */
   nodesPool: 'inplace.gardener.cloud/nodes-pool',
+  /** On that Lease: `true` pauses the pool. */
+  paused: 'inplace.gardener.cloud/paused',
 } as const;
 
 /** Reasons of the shipped `InPlaceUpdate` node condition. */

@@ -62,6 +62,9 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
     misspelt.push(
       invalid('timeZone', `must be ${policyKeys.timeZone.value.schema.title}, not ${JSON.stringify(zone)}; ${zoneAdvice(zone)}`),
     );
+  // It has no keys, so it would pass for no limit.
+  if (isRecord(written) && written['maxUnavailablePer'] instanceof Map)
+    misspelt.push(invalid('maxUnavailablePer', 'must be a plain object'));
   const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
   const structural = matchesSchema(value) ? [] : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
   const found = [...misspelt, ...structural, ...(isRecord(value) ? errorsOfMeaning(value, isInUse) : [])];
@@ -91,7 +94,10 @@ const isRecommended = (name: string): boolean => !keyRows.some(([each, { depreca
 const invalid = (field: string, detail: string): PolicyError => ({ code: 'POLICY_INVALID', field, detail });
 
 function describe({ instancePath, params: { additionalProperty, missingProperty }, parentSchema }: SchemaError): PolicyError {
-  const path = instancePath.replace(/\/(\d+)/g, '[$1]').replaceAll('/', '.');
+  const path = instancePath
+    .replace(/\/(\d+)/g, '[$1]')
+    .replaceAll('/', '.')
+    .replaceAll('~1', '/');
   if (missingProperty !== undefined) return invalid(`${path}.${missingProperty}`.slice(1), 'is required');
   if (additionalProperty === undefined) return invalid(path.slice(1), `must be ${parentSchema.title}`);
   const written = additionalProperty.slice(0, 100);
@@ -104,10 +110,13 @@ function describe({ instancePath, params: { additionalProperty, missingProperty 
 /** What a schema cannot express. */
 function* errorsOfMeaning(policy: Partial<Record<keyof PoolPolicy, unknown>>, isInUse: boolean): Generator<PolicyError> {
   for (const [field, detail] of actionErrors(policy, isInUse)) yield invalid(field, detail);
-  const { excludedDays, canary, soak, drainPodSelector } = policy;
+  const { excludedDays, canary, soak, drainPodSelector, maxUnavailablePer } = policy;
   // These would select no pod that anyone has, which is the opposite of what they say.
   if (typeof drainPodSelector === 'string' && (!parsePodSelector(drainPodSelector) || /^\s*(all|true)\s*$/i.test(drainPodSelector)))
     yield invalid('drainPodSelector', `must be ${policyKeys.drainPodSelector.value.schema.title}; to drain all pods, remove it`);
+  for (const label of Object.keys(isRecord(maxUnavailablePer) ? maxUnavailablePer : {}).slice(0, 10))
+    if (!/^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9][\w.-]{0,62}$/.test(label))
+      yield invalid('maxUnavailablePer', `must have label keys such as example.com/rack, not ${JSON.stringify(label.slice(0, 100))}`);
   for (const [index, days] of (Array.isArray(excludedDays) ? (excludedDays as unknown[]) : []).entries()) {
     if (typeof days === 'string' && dayRange(days) === undefined)
       yield invalid(`excludedDays[${index}]`, 'must be a date that exists, or two of them with the earlier one first');

@@ -1,6 +1,7 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
 // To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with `settingOf` or `millisecondsOf`.
 import {
+  byLabel,
   checkList,
   count,
   dayList,
@@ -159,6 +160,12 @@ export const policyKeys = {
     help: "Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1.",
     otherwise: 'what each MachineDeployment allows, or 1',
     ignoredBy: { 'by-hand': 'the limit of a manual pool is manualMaximumParallel' },
+  },
+  maxUnavailablePer: {
+    value: byLabel(5, 'numbers of nodes, such as { example.com/rack: 1 }', count(1)),
+    help: "Maximum number of the pool's nodes that are away at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies.",
+    otherwise: 'no limit',
+    agentLevel: 2,
   },
   failureBudget: {
     value: share,

@@ -24,7 +24,7 @@ export interface Rules {
 /** Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds did not in their first release. */
 export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') });
 
-const scheduleNames = Object.keys(scheduleKeys) as readonly KeyName[];
+const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer'] as readonly KeyName[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
 export function rulesOf(written: PoolPolicy): Rules {

@@ -82,6 +82,11 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly maxUnavailable?: IntOrString;
   /**
+   * Maximum number of the pool's nodes that are away at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without
+   * the label count as one group. `maxUnavailable` still applies. Default: no limit.
+   */
+  readonly maxUnavailablePer?: Readonly<Record<string, number>>;
+  /**
    * No node starts while more than this many have failed. Default: no limit. No effect for selection by hand.
    *
    * @deprecated Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.

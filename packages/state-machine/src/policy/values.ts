@@ -90,6 +90,16 @@ export const listOf = (maxItems: number, noun: string, item: Value): Value => ({
   schema: { type: 'array', maxItems, items: item.schema, title: `a list of at most ${maxItems} ${noun}` },
 });
 
+export const byLabel = (maxProperties: number, noun: string, { type, schema }: Value): Value => ({
+  type: `Readonly<Record<string, ${type}>>`,
+  schema: {
+    type: 'object',
+    maxProperties,
+    additionalProperties: schema,
+    title: `a map from at most ${maxProperties} label keys to ${noun}`,
+  },
+});
+
 export const flagOr = ({ type, schema }: Value): Value => ({
   type: `boolean | ${type}`,
   schema: { ...schema, type: ['boolean', schema['type']], title: `true, false or ${schema.title}` },

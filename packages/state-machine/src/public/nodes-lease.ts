@@ -15,7 +15,7 @@ import { setAsideKinds } from '../rollout/record/set-aside.js';
 type Refusal = NonNullable<ReturnType<Gate>>;
 
 /** A pool under `planNodes`, as its Lease describes it. */
-export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 'setAside'> {
+export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 'setAside' | 'steering'> {
   /** A node with all of these labels belongs to the pool. */
   readonly labels: Readonly<Record<string, string>>;
   /** The nodes with these labels, without those that Gardener updates. */
@@ -32,6 +32,8 @@ export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 's
 interface Description {
   readonly labels: LeasedPool['labels'];
   readonly target: string;
+  /** The program passes the Lease's annotations as `steering`. */
+  readonly isSteered?: boolean;
   /** Absent, like all that follows, if the description would not fit beside the record. */
   readonly policy?: object;
   readonly setAside?: LeasedPool['setAside'];
@@ -81,9 +83,10 @@ export function describeNodesLease(
     return { code, cause, help, until, nodes: same.map(([name]) => name) };
   });
   const answers = { asked: nodes && hashOf(nodes), outdated: outdated?.sort(), refusals };
-  const whole = JSON.stringify({ labels, target, policy: statedPolicy(pool.policy), setAside, ...answers });
+  const least = { labels, target, isSteered: pool.steering && true };
+  const whole = JSON.stringify({ ...least, policy: statedPolicy(pool.policy), setAside, ...answers });
   // A character outside ASCII takes up to three bytes.
-  const text = whole.replace(/[^ -~]/g, '...').length <= maximumBytes ? whole : JSON.stringify({ labels, target });
+  const text = whole.replace(/[^ -~]/g, '...').length <= maximumBytes ? whole : JSON.stringify(least);
   const stored = readableMetadata(lease);
   if (stored.labels?.[marks.nodesPool] !== undefined && gistOf(stored.annotations?.[marks.nodesPool]) === gistOf(text)) return undefined;
   return { labels: { [marks.nodesPool]: 'true' }, annotations: { [marks.nodesPool]: text } };
@@ -150,6 +153,6 @@ export function readNodesLease(
       !isAnswered &&
       'the program has not seen the last change of nodes, so only those that it updated count as updated',
   ].find((each) => each !== false);
-  const record = annotations[recordAnnotation];
-  return { ok: true, value: { labels, target, record, setAside, nodes, policy: policy.ok ? policy.value : {}, options, doubt } };
+  const stored = { record: annotations[recordAnnotation], steering: found.isSteered === true ? annotations : undefined };
+  return { ok: true, value: { labels, target, ...stored, setAside, nodes, policy: policy.ok ? policy.value : {}, options, doubt } };
 }

@@ -12,6 +12,7 @@ import {
 } from '@gardener-inplace/api';
 import * as budgetUse from '../drivers/machines/view.js';
 import * as agent from '../node/agent.js';
+import type { Attempt } from '../node/attempt.js';
 import * as decode from '../node/decode.js';
 import * as encode from '../node/encode.js';
 import * as linter from '../node/lint.js';
@@ -30,12 +31,23 @@ import { settingOf } from '../policy/policy.js';
  */
 export const readMarks = (node: ObjectInput<Node>): marks.NodeMarks => marks.readMarks(readableNode(node));
 
+/** A `NodeState` whose phase narrows its marks. A claim may be absent in any phase, because Gardener's own components write none. */
+type NarrowedState = decode.NodeState &
+  (
+    | { readonly phase: 'Updating'; readonly marks: { readonly attempt: Attempt } }
+    | {
+        readonly phase: 'Succeeded' | 'Failed';
+        readonly marks: { readonly results: readonly [marks.Result, ...marks.Result[]] };
+      }
+    | { readonly phase: 'Idle' | 'Candidate' | 'Selected' | 'Draining' | 'Ready' }
+  );
+
 /**
  * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the inconsistent ones.
  *
  * @example decodeNode(node).phase // 'Draining'
  */
-export const decodeNode = (node: ObjectInput<Node>): decode.NodeState => decode.decodeNode(readableNode(node));
+export const decodeNode = (node: ObjectInput<Node>): NarrowedState => decode.decodeNode(readableNode(node)) as NarrowedState;
 
 /** Options of `transitionNode`. */
 export interface TransitionNodeOptions {

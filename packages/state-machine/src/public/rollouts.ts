@@ -20,6 +20,7 @@ import type { Write } from '../objects/write.js';
 import { type AwaitedWorkload, workloadsToRead } from '../rollout/observe/workloads.js';
 import { parseProgress, type RolloutProgress } from '../rollout/record/progress.js';
 import * as aside from '../rollout/record/set-aside.js';
+import type { LeasedPool } from './nodes-lease.js';
 import type { NamedPool } from './pool-snapshots.js';
 
 export function conductorProgress(lease: ConductorSnapshot['lease']): RolloutProgress | undefined {
@@ -103,12 +104,21 @@ function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
     store: 'target',
     resource: resources.inPlacePools,
     object: { name: nameOf(pool) },
-    verb: 'patch',
-    type: 'merge',
-    body: { metadata: { uid, resourceVersion, annotations } },
+    ...annotating({ uid, resourceVersion }, annotations),
   });
   return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress: storedProgress({ record: pool.status?.record }), write };
 }
+
+function placeOfLeasedPool({ nodes: given, record }: LeasedPool, lease: ConductorSnapshot['lease']): Place {
+  const [nodes, metadata] = [given.map(readableNode), readableMetadata(lease)];
+  const { namespace = '', name = '', uid, resourceVersion } = metadata;
+  const address = { store: 'target', resource: resources.leases, object: { namespace, name } } as const;
+  const write: Place['write'] = (annotations) => ({ ...address, ...annotating({ uid, resourceVersion }, annotations) });
+  return { nodes, names: nodes.map(nameOf), holders: [metadata], progress: storedProgress({ record }), write };
+}
+
+const annotating = (precondition: object, annotations: object) =>
+  ({ verb: 'patch', type: 'merge', body: { metadata: { ...precondition, annotations } } }) as const;
 
 const refused = (code: string, value: string, detail: string): Result<never> => ({ ok: false, error: { code, value, detail } });
 
@@ -117,13 +127,13 @@ const refused = (code: string, value: string, detail: string): Result<never> => 
  * started, counts neither as failed nor as a canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
  * A manual pool with Machines may need two writes, so read again and ask again until then.
  *
- * @param options.lease the conductor's Lease, for a manual pool of Gardener; undefined if it does not exist
+ * @param options.lease the Lease of a `LeasedPool`, or the conductor's for a manual pool of Gardener; undefined if it does not exist
  * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
  * is being updated, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
  * @example setAsideWrite(pool, 'gpu-3', { as: 'repair', reason: 'waiting for a mainboard' }, { now: new Date(), lease })
  */
 export function setAsideWrite(
-  pool: NamedPool | NodePool | InPlacePoolSnapshot,
+  pool: NamedPool | NodePool | InPlacePoolSnapshot | LeasedPool,
   name: string,
   decision: aside.SetAside | undefined,
   options: Partial<Pick<ConductorSnapshot, 'lease'>> & { readonly now: string | Date },
@@ -132,7 +142,12 @@ export function setAsideWrite(
   const at = timestamp(Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000);
   if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as))
     throw new TypeError(`setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`);
-  const places = 'review' in pool ? [placeOfInPlacePool(pool)] : placesOf(pool, name, options.lease);
+  const places =
+    'review' in pool
+      ? [placeOfInPlacePool(pool)]
+      : 'labels' in pool
+        ? [placeOfLeasedPool(pool, options.lease)]
+        : placesOf(pool, name, options.lease);
   const results = places.map((place) => writeAt(place, name, decision, at));
   const known = results.filter((result) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   return known.find((result) => !result.ok) ?? known.find((result) => result.ok && result.value !== undefined) ?? known[0] ?? results[0]!;

@@ -14,6 +14,7 @@ import { candidatesOf, startsOf } from './gates/candidates.js';
 import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';
 import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
+import { awayNodes } from './gates/neighbours.js';
 import { setbacksOf } from './gates/setbacks.js';
 import { automatic, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlot } from './observe/nodes.js';
@@ -36,6 +37,7 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
     silenceOn: silenceIn(pool),
     disruptions: driver.disruptions,
+    away: lazy(() => awayNodes(rollout)),
     controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
     updatesAround: lazy(() => updatesAround(pool)),
     obstacleOf: memoized((each) => obstacleOf(rollout, each)),

@@ -81,6 +81,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   groupOf?(node: N): NodeGroup;
   /** What is down without holding a slot or being set aside, each with its cause. */
   readonly unavailable: () => readonly string[];
+  /** The nodes that should exist and do not, apart from those that the record misses. */
+  readonly absent?: () => readonly string[];
   readonly disruptions: Disruptions;
   followTargets(rules: Rules): Targets;
   /** Its record holds the policy and the whole progress, whatever the policy needs. */
@@ -120,6 +122,7 @@ export interface RolloutContext<N extends RolloutNode = RolloutNode, D extends D
   /** Why no pod may be asked to leave a node: its kubelet or most kubelets are silent. */
   readonly silenceOn: (node: string) => Blocker | undefined;
   readonly disruptions: Disruptions;
+  readonly away: () => Away;
   /** Undefined if the pool has no control plane node. */
   readonly controlPlane: () => ControlPlane | undefined;
   readonly updatesAround: () => UpdatesAround;
@@ -176,6 +179,9 @@ export interface ControlPlaneNode {
 /** Those of all pools, sorted by name. */
 export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 
+/** The pool's nodes that are away, by name. Undefined for one that no longer exists. */
+export type Away = ReadonlyMap<string, Node | undefined>;
+
 /** What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it along a simulated clock. */
 export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceSlices'> {
   /** Every node of the pool that is not leaving. */
@@ -201,8 +207,12 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly progress?: RolloutProgress | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
-  /** Picks, from nodes in the policy's order, those that can be drained together. Default: all. */
-  readonly admit?: ((nodes: readonly Node[]) => Iterable<Node>) | undefined;
+  /** Picks, from nodes in the policy's order, those that can be drained together. It asks `mayGo` for each only when its turn has come. */
+  readonly admit?: ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>) | undefined;
+  /** Apart from the nodes that have a verdict. Default: none. */
+  readonly away?: Away | undefined;
+  /** The caller's gates. */
+  readonly gates?: readonly Gate[] | undefined;
   /** Whether a waiting node is only left to be removed, because its group has all the updated nodes that it needs. Default: none is. */
   readonly isSurplus?: ((node: Node) => boolean) | undefined;
   /** The caller starts no node until a person acts, so none stays closed. */

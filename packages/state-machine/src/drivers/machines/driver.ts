@@ -76,6 +76,8 @@ function driverOf(
       return view.members.filter((member) => !member.isAvailable && !hasSlot(view, member) && !aside.includes(member)).map(describeOutage);
     },
 
+    absent: () => view.members.filter(hasLostItsNode).map(nodeNameOf),
+
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) => target === member.deployment.hash || setWithHash(member, target) !== undefined,
     staging: { checksum: snapshot.expected?.checksum },
@@ -100,6 +102,9 @@ function driverOf(
       Date.parse(since) + timeoutOf(view.members[0]?.machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds),
   };
 }
+
+const hasLostItsNode = ({ node, isGoing, machinePhase }: Member): boolean =>
+  node === undefined && !isGoing && !['', 'Pending', 'CrashLoopBackOff'].includes(machinePhase);
 
 const malformedDeployment = blocked('UNREADABLE', 'a MachineDeployment of the pool is malformed, so the rollout is stopped');
 

@@ -19,7 +19,7 @@ import type { NodeFacts, RolloutNode } from '../../rollout/node.js';
 import { hasSlot, removalOfLeaving, withStanding } from '../../rollout/observe/nodes.js';
 import { noProgress, type PoolMemory, readProgress } from '../../rollout/record/progress.js';
 import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../rollout/record/record.js';
-import { isLeftOut } from '../../rollout/record/set-aside.js';
+import { isLeftOut, setAsideNodes } from '../../rollout/record/set-aside.js';
 import type { Success, UpdateDriver } from '../../rollout/steps/driver.js';
 import type { Budget, Pool } from '../../rollout/types.js';
 import type { Leavers } from './summary.js';
@@ -87,12 +87,14 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const names = new Set(given.map(nameOf));
   const outside = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
+  const decided = setAsideNodes([{ annotations: snapshot.steering ?? {} }], [...given, ...outside], record?.progress);
+  const setAside = new Map([...decided, ...Object.entries(snapshot.setAside ?? {})]);
   const stateOf = (node: Node) => ({ node, target, ...decodeNode(node) });
   const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);
   // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays in the pool until a person sets it aside.
   const stays = (each: (typeof claimed)[number]): boolean =>
     isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
-  const kept = claimed.filter((each) => stays(each) && own(snapshot.setAside, nameOf(each.node)) === undefined);
+  const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
   const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
   const [states, others] = [[...given.map(stateOf), ...kept], outside.filter((node) => !names.has(nameOf(node)))];
@@ -110,10 +112,10 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     id: record?.id ?? (nodes[0] && `${nodes[0].name}@${now}`),
     size: nodes.length,
     isAuto: true,
-    isPaused: false,
+    isPaused: snapshot.steering?.[marks.paused] === 'true',
     record,
     slots,
-    setAside: new Map(Object.entries(snapshot.setAside ?? {})),
+    setAside,
     cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, ...facts },
     podsOn: indexPods(pods),
     ...overlay?.pool,

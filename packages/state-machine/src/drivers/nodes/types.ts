@@ -42,6 +42,8 @@ export interface NodesSnapshot {
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
   readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
+  /** The annotations of the pool's Lease, in which `kubectl inplace` pauses the pool and sets nodes aside. Default: it cannot. */
+  readonly steering?: Readonly<Record<string, string>> | undefined;
   /**
    * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others. Leave a
    * node out now and then to try it again. Default: none.

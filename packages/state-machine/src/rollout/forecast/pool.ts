@@ -5,9 +5,10 @@ import { timestamp } from '../../objects/time.js';
 import { closingTimes } from '../gates/closing.js';
 import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js';
 import { requestGate } from '../gates/gates.js';
+import { labelLimitBlocker } from '../gates/neighbours.js';
 import { decideStarts } from '../gates/starts.js';
 import { isByPerson, nodeInState } from '../node.js';
-import { setAsideBlocker } from '../record/set-aside.js';
+import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { healthyNode } from './assumptions.js';
@@ -122,16 +123,20 @@ export class SimulatedPool {
       nodes,
       isBlocked: (node) => this.nodes.get(nameOf(node))?.isBlocked === true,
       freeSlots: 0,
+      away: this.away,
     });
     const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const ofPool = this.stop ?? this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
+    const { away } = this;
     const limits = new Map(this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]));
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     return (name) => {
       const each = this.nodes.get(name);
       if (each === undefined) return setAsideBlocker(this.input.setAside, name);
       const own = each.state === 'waiting' ? (requestGate(each.node, this.context) ?? each.obstacle) : each.obstacle;
-      const turn = skipped.get(name) ?? (each.state === 'waiting' ? quorum(each.node) : undefined);
+      const turn =
+        skipped.get(name) ??
+        (each.state === 'waiting' ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away)) : undefined);
       return own ?? (turn?.code === 'HELD_BY_POD' ? turn : undefined) ?? limits.get(each.group) ?? turn;
     };
   }
@@ -139,6 +144,12 @@ export class SimulatedPool {
   private get stop(): Blocker | undefined {
     const { stop } = this.input;
     return Date.parse(stop?.until ?? '') <= this.context.time ? undefined : stop;
+  }
+
+  private get away(): Map<string, Node | undefined> {
+    const present = [...this.capacity.away, ...[...this.notBack.keys()].flatMap((name) => this.nodes.get(name) ?? [])];
+    const lost = this.lost.filter(({ name }) => !isLeftOut(this.input.setAside, name));
+    return new Map([...present.map(({ name, node }) => [name, node] as const), ...lost.map(({ name }) => [name, undefined] as const)]);
   }
 
   private asWaiting(each: SimulatedNode): SimulatedNode {
@@ -195,13 +206,13 @@ export class SimulatedPool {
     const seen = new Map(
       [...surplus, ...capacity.away, ...behind, ...heads, ...closed].filter(isAutomatic).map((each) => [each.node, each]),
     );
-    function* admit(ordered: readonly Node[]): Iterable<Node> {
+    function* admit(ordered: readonly Node[], mayGo = (_: Node): boolean => true): Iterable<Node> {
       const [reserved, left] = [budgets.reservedBy(away), new Map(open)];
       for (const node of ordered) {
         const each = seen.get(node)!;
         const { group } = each;
         const room = !each.isWorking && behind.includes(each) ? rooms.get(group)!.remaining : left.get(group)!;
-        if (room <= 0 || reserved.shortage(nameOf(node)) !== undefined) continue;
+        if (room <= 0 || reserved.shortage(nameOf(node)) !== undefined || !mayGo(node)) continue;
         left.set(group, left.get(group)! - 1);
         reserved.reserve(nameOf(node));
         yield node;
@@ -209,7 +220,15 @@ export class SimulatedPool {
     }
     const isSurplus = (node: Node): boolean => surplus.some((each) => each.node === node && each.obstacle === undefined);
     const isBlocked = (node: Node): boolean => seen.get(node)?.isBlocked === true;
-    return decideStarts({ ...this.context, nodes: [...seen.values(), ...this.lost], freeSlots, isBlocked, admit, isSurplus });
+    return decideStarts({
+      ...this.context,
+      nodes: [...seen.values(), ...this.lost],
+      freeSlots,
+      isBlocked,
+      admit,
+      isSurplus,
+      away: this.away,
+    });
   }
 
   /** People set the limit for the nodes that they select, unless the policy does. */
@@ -219,7 +238,10 @@ export class SimulatedPool {
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - this.capacity.selected - this.notBack.size;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     const safe = [...this.chosen].map(({ node }) => node).filter((node) => quorum(node) === undefined);
-    const nodes = oneControlPlaneNode(safe, (node) => node);
+    const { away } = this;
+    const fits = (node: Node): boolean =>
+      labelLimitBlocker(this.context.policy, node, away) === undefined && Boolean(away.set(nameOf(node), node));
+    const nodes = oneControlPlaneNode(safe, (node) => node).filter(fits);
     return [...this.budgets.reservedBy(this.ends.keys()).admit(nodes)].slice(0, Math.max(0, room)).map(nameOf);
   }
 

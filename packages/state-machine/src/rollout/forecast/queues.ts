@@ -79,6 +79,7 @@ export class Queues {
         hasOnlyJobs(context, node),
         isBlocked,
         isControlPlaneNode(node),
+        ...Object.keys(context.policy.maxUnavailablePer ?? {}).map((label) => JSON.stringify(node.metadata?.labels?.[label])),
       ].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);

@@ -1,4 +1,5 @@
 // When disruption budgets keep a drain from beginning. A closed budget alone does not: many operators open theirs only during the drain.
+import type { Node } from '@gardener-inplace/api';
 import { causeOf, exhaustedSince, isUnready, lastingRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
@@ -125,7 +126,7 @@ export function mayTry(rollout: RolloutContext): boolean {
 }
 
 /** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */
-export function fitting<N extends RolloutNode>(rollout: RolloutContext, nodes: readonly N[], take: (each: N) => boolean = () => true): N[] {
+export function* fitting(rollout: RolloutContext, nodes: readonly RolloutNode[], take: (each: RolloutNode) => boolean): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
   const ranked = nodes.map((each) => {
     const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
@@ -133,12 +134,12 @@ export function fitting<N extends RolloutNode>(rollout: RolloutContext, nodes: r
     const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;
     return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
   });
-  const taken: N[] = [];
+  let isFirst = true;
   for (const { each, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
     // The first has been checked already, and may be forced.
-    if ((taken.length > 0 && (resists || reservations.shortage(each.name) !== undefined)) || !take(each)) continue;
+    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each)) continue;
     reservations.reserve(each.name);
-    taken.push(each);
+    isFirst = false;
+    yield each.node;
   }
-  return taken;
 }

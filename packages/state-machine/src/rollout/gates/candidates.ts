@@ -80,7 +80,9 @@ export function startsOf(rollout: RolloutContext): Starts {
     staging: driver.staging,
     missingCount: driver.missingCount,
     deadlineOf: driver.deadlineOf,
-    admit: (nodes: readonly Node[]) => admit(rollout, candidates, nodes),
+    admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) => admit(rollout, candidates, nodes, mayGo),
+    away: rollout.away(),
+    gates: driver.gates,
     isSurplus: (node: Node) => surplus().has(node),
     isStopped: halt !== undefined && needsPerson(halt),
     restartsOpenNodes: driver.restartsOpenNodes ?? true,
@@ -129,24 +131,29 @@ function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutP
   return isEmpty ? undefined : { ...noProgress, tracked, baselines, podHoldSince, closed, wasReady, broken, ill };
 }
 
-function* admit(rollout: RolloutContext, candidates: readonly RolloutNode[], ordered: readonly Node[]): Iterable<Node> {
+function* admit(
+  rollout: RolloutContext,
+  candidates: readonly RolloutNode[],
+  ordered: readonly Node[],
+  mayGo = (_: Node): boolean => true,
+): Iterable<Node> {
   const byNode = new Map(candidates.map((each) => [each.node, each]));
   const nodes = ordered.map((node) => byNode.get(node)!);
-  if (nodes.some(isByPerson)) return yield* fitting(rollout, nodes).map(({ node }) => node);
+  if (nodes.some(isByPerson)) return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
   const closed = closedNames(rollout.record?.progress, rollout.now);
   // Nodes that already run the current configuration go last: the new one may not have been written yet.
   const isLast = (each: RolloutNode): boolean => !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
   const rooms = new Map<NodeGroup, NodeGroup>();
-  const takeRoom = (each: RolloutNode): boolean => {
+  const takeRoom = (each: RolloutNode, isAllowed = mayGo): boolean => {
     const group = groupOf(rollout, each);
     const room = rooms.get(group) ?? group;
     const left = { ...room, remaining: room.remaining - 1, free: room.free - (isDownSinceUpdate(rollout, each) ? 0 : 1) };
-    const fits = left.remaining >= 0 && left.free >= 0;
+    const fits = left.remaining >= 0 && left.free >= 0 && isAllowed(each.node);
     if (fits) rooms.set(group, left);
     return fits;
   };
   // A closed node that cannot start now still uses the limit of its group.
   const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
-  if (idle.length > 0) rollout.nodes.filter((each) => idle.includes(each.name) && each.isWorking).forEach(takeRoom);
-  for (const { node } of fitting(rollout, [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)], takeRoom)) yield node;
+  for (const each of idle.length > 0 ? rollout.nodes : []) if (idle.includes(each.name) && each.isWorking) takeRoom(each, () => true);
+  yield* fitting(rollout, [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)], takeRoom);
 }

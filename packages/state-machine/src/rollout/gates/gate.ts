@@ -9,18 +9,24 @@ export interface GateFacts {
   readonly pods: readonly Pod[];
   /** RFC 3339. */
   readonly now: string;
+  /**
+   * The pool's other nodes that are being updated, have failed, are down or start with this plan. One that no longer exists has only its
+   * name, and no labels. The planners always set it.
+   */
+  readonly away?: readonly Node[];
 }
 
 /**
- * Says why a node must not start its update now, or returns undefined. It must be synchronous. It does not stop an update that has begun.
+ * Says why a node must not start its update now, or returns undefined. It must be synchronous. It is asked again after each node that gets
+ * a slot. It does not stop an update that has begun.
  *
  * @example const backup: Gate = (node) => (node.metadata?.labels?.['backup'] ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
  */
 export type Gate<Facts extends GateFacts = GateFacts> = (node: Node, facts: Facts) => Omit<Cause<string>, 'action'> | undefined;
 
 /** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
-export function callerBlocker(gates: readonly Gate[], node: Node, { pods, now }: GateFacts): Blocker | undefined {
-  const found: unknown = firstOf(gates, node, { pods, now });
+export function callerBlocker(gates: readonly Gate[], node: Node, facts: GateFacts): Blocker | undefined {
+  const found: unknown = firstOf(gates, node, facts);
   if (found === undefined) return undefined;
   const { code, cause, help, until } = isRecord(found) ? found : {};
   if (typeof code !== 'string' || typeof cause !== 'string' || (help !== undefined && typeof help !== 'string'))

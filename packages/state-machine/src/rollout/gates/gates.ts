@@ -16,8 +16,9 @@ import type { Observation } from '../observe/observe.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
-import { callerBlocker, firstOf, type Gate, type GateFacts } from './gate.js';
+import { firstOf, type Gate, type GateFacts } from './gate.js';
 import { failureBudgetSpent, noFreeSlot } from './limit.js';
+import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
 import {
   canariesUnproven,
@@ -148,7 +149,8 @@ export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker 
   const objection = driver.objection?.(each);
   if (objection !== undefined) return blockerOf(objection);
   const facts = { pods: podsOn(name), now, policy, selection, isTracked: selection === 'handed-over' && isTracked(rollout, each) };
-  const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? callerBlocker(driver.gates, node, facts);
+  const byCaller = () => neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
+  const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
   const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
   return found ?? (cause === undefined ? (silenceBlocker(rollout, each) ?? stagingFailure(node, facts)) : blockerOf(cause));
 }

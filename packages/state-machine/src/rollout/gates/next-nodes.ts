@@ -19,7 +19,8 @@ export function nextNodes(given: StartContext, seen: Observation, halt: BlockerO
   const tracks = new Map([...seen.tracks, ...ours.picked.map((track) => [track.name, track] as const)]);
   const context = { ...seen.context, freeSlots: given.freeForPeople - judged };
   const queue = { nodes: waiting.filter(isByPerson), halt: undefined, free: context.freeSlots };
-  const theirs = run(stagesByPerson, queue, { ...seen, context, tracks }, given);
+  const away = new Map([...(given.away ?? none), ...ours.picked.map(({ name }) => [name, given.nodeNamed(name)?.node] as const)]);
+  const theirs = run(stagesByPerson, queue, { ...seen, context, tracks }, { ...given, away });
   return {
     ...ours,
     again: [...ours.again, ...theirs.again],

@@ -14,6 +14,7 @@ import { isAnnounced } from './calls/hooks.js';
 import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
 import { controlPlaneGate, goesFirst, oneControlPlaneNode } from './control-plane.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
+import { neighbourBlocker } from './neighbours.js';
 import { currentZone, inTurn, isLeftBehind } from './order.js';
 import { podHoldStart } from './pod-marks.js';
 import { illNodes, missingCanaries, outsideWindow, roomOfPolicy, tooManyFailures } from './policy.js';
@@ -63,6 +64,7 @@ export const stages: readonly Stage[] = [
   trial,
   turns,
   zones,
+  neighbours,
   podMarks,
   windows,
   restarts,
@@ -73,7 +75,7 @@ export const stages: readonly Stage[] = [
 ];
 
 /** A person has chosen the node and its time. */
-export const stagesByPerson: readonly Stage[] = [requests, illnesses, restarts, pick, staging, controlPlanePeers];
+export const stagesByPerson: readonly Stage[] = [requests, neighbours, illnesses, restarts, pick, staging, controlPlanePeers];
 
 export const none = new Map<never, never>();
 
@@ -105,6 +107,17 @@ const inOrderOf =
 
 function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
+}
+
+const awayIn = ({ verdicts }: Observation, { away = none, nodeNamed }: StartContext) =>
+  new Map<string, Node | undefined>([...away, ...[...verdicts.keys()].map((name) => [name, nodeNamed(name)?.node] as const)]);
+
+/** The caller's gates have been asked about the nodes that are away by their marks. */
+function neighbours(queue: Queue, seen: Observation, given: StartContext) {
+  const away = awayIn(seen, given);
+  const asked = { ...given, gates: away.size > (given.away?.size ?? 0) || queue.isByPerson ? given.gates : [] };
+  if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)) return {};
+  return sift(queue, (node) => neighbourBlocker(asked, node, away) as BlockerOfPolicy | undefined);
 }
 
 /**
@@ -200,7 +213,11 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
   const ranked = context.controlPlane === undefined ? ordered : oneControlPlaneNode(ordered, (node) => node, context.admit);
   const hasRoom = createRoomCheck(tracks.values());
   const picked: Track[] = [];
-  for (const node of context.admit?.(ranked) ?? ranked) {
+  const away = awayIn(seen, given);
+  const mayGo = (node: Node): boolean => picked.length === 0 || neighbourBlocker(given, node, away) === undefined;
+  for (const node of context.admit?.(ranked, mayGo) ?? ranked) {
+    if (context.admit === undefined && !mayGo(node)) continue;
+    away.set(nameOf(node), node);
     const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
     if (!hasRoom(track) && (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))) break;
     if (picked.push(track) >= queue.room) break;

@@ -13,7 +13,7 @@ import type { Write } from '../../objects/write.js';
 import { answerLifetime } from '../gates/calls/checks.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
 import { winsTie } from '../gates/control-plane.js';
-import { callerBlocker } from '../gates/gate.js';
+import { neighbourBlocker } from '../gates/neighbours.js';
 import { requestGate, silenceBlocker } from '../gates/gates.js';
 import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
@@ -123,7 +123,9 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   const { name, node, phase } = each;
   if (holdsSlot(phase)) return false;
   if (own(cluster.unwritable, name) !== undefined) return true;
-  if ((requestGate(node, { setAside, now }) ?? callerBlocker(driver.gates, node, { pods: podsOn(name), now })) !== undefined) return true;
+  const others = new Map([...rollout.away()].filter(([other]) => other !== name || !each.isAvailable));
+  if ((requestGate(node, { setAside, now }) ?? neighbourBlocker({ policy, gates: driver.gates, podsOn, now }, node, others)) !== undefined)
+    return true;
   if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined) return true;
   const { progress, blocker } = starts();
   if (progress?.ill !== undefined && own(progress.ill, name) === undefined) return true;
