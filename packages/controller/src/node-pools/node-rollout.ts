@@ -1,6 +1,6 @@
 import { isRecord, marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
-import type { KubeClient, KubeObject } from '@gardener-inplace/kube-runtime';
+import { type KubeClient, type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   type Blocker,
   describeNodesLease,
@@ -10,6 +10,7 @@ import {
   type NodesSnapshot,
   planNodes,
   type PoolPolicy,
+  resolvePolicy,
   type Write,
 } from '@gardener-inplace/state-machine';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
@@ -19,6 +20,7 @@ import type { ConductorOptions } from './conductor.js';
 import type { NodePoolKind } from './driver.js';
 import { hasLabels, isLabel } from './reader.js';
 import { runNodePool } from './run.js';
+import { startUpdates, type Update } from './updates.js';
 
 /** The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited options are those of a conductor. */
 export interface NodeRolloutOptions extends Pick<
@@ -33,6 +35,14 @@ export interface NodeRolloutOptions extends Pick<
   readonly lease: { readonly namespace: string; readonly name: string };
   /** What the nodes are to run, such as a version. A function is asked at least every 10 seconds. All replicas must agree on it. */
   readonly target: string | (() => string);
+  /**
+   * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is called once per attempt, and again only after
+   * a crash or a retry. `signal` aborts at the policy's `updateTimeout`, and when the rollout's own signal does. Default: agents update
+   * the nodes.
+   */
+  readonly update?:
+    | ((node: Node & { readonly metadata: { readonly name: string } }, target: string, signal: AbortSignal) => unknown)
+    | undefined;
   /** The limit and the rollout policy. Default: one node at a time. */
   readonly policy?: PoolPolicy | undefined;
   /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
@@ -53,8 +63,9 @@ const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
 
 /**
- * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, waits for their agents and returns them to service.
- * Several replicas may run at once. Resolves with the first final plan, or with undefined once the signal aborts.
+ * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, calls `update` or waits for their agents, and
+ * returns them to service. Several replicas may run at once. Resolves with the first final plan, or with undefined once the signal aborts.
+ * Either way it waits for the calls of `update` that are running.
  *
  * Nodes with the label `worker.gardener.cloud/pool` are left out, because Gardener updates them. The rollout is not complete while `labels`
  * matches one.
@@ -64,7 +75,7 @@ const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
  */
 export async function runNodeRollout(options: NodeRolloutOptions, signal: AbortSignal): Promise<NodesPlan | undefined> {
   requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
-  const { client, labels, lease, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal } = options;
+  const { client, labels, lease, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, update } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
   if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
     throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
@@ -72,12 +83,26 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal: AbortS
   if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
   refuseCommands('runNodeRollout', options.policy ?? {});
   refuseTypos('runNodeRollout', options.policy ?? {});
+  if (update !== undefined && typeof update !== 'function') throw new TypeError('runNodeRollout: "update" must be a function.');
+  const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
+  const warn = (text: string): void => onWarning?.(text);
+  const updates =
+    update &&
+    startUpdates({ client, lease, update: update as Update, timeoutMilliseconds, clock: clock ?? systemClock, onWarning: warn }, signal);
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
+    updates?.follow(snapshot.nodes as readonly Node[]);
     for (const { detail, help } of plan.warnings) onWarning?.(`${detail}; ${help}`);
     options.onApplied?.(plan, snapshot);
   };
   const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied };
-  return runNodePool(labelledPool(options), shared, signal);
+  const running = runNodePool(labelledPool(options), shared, signal);
+  await updates?.close(
+    await running.then(
+      () => false,
+      () => true,
+    ),
+  );
+  return running;
 }
 
 function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, NodesSnapshot> {
@@ -99,7 +124,8 @@ function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, Node
       const nodes = matched.filter((node) => !isGardeners(node));
       const others = new Map([...otherNodes(), ...objects.nodes].map((node) => [nameOf(node), node]));
       const stored = { record: annotationOf(lease, recordAnnotation), pods: objects.pods };
-      const facts = { unwritable, evictions, answers, heartbeats, replicas: await replicas(stored) };
+      const steering = lease?.metadata?.annotations ?? {};
+      const facts = { unwritable, evictions, answers, heartbeats, steering, replicas: await replicas(stored) };
       const snapshot = { ...objects, ...stored, ...settings(), ...facts, nodes, otherNodes: [...others.values()] };
       const { target } = snapshot;
       const refusals: Refusals = new Map();
