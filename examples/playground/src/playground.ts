@@ -17,6 +17,7 @@ import { startTestCluster, type TestCluster } from '@gardener-inplace/test-clust
 export interface Playground {
   /** A kubeconfig whose default namespace holds the machines. */
   readonly kubeconfig: string;
+  readonly cluster: TestCluster;
   stop(): Promise<void>;
 }
 
@@ -59,7 +60,7 @@ export async function startPlayground({ nodesOnly, noController }: PlaygroundOpt
     await controller;
   }
   if (nodesOnly) hideGardener(cluster);
-  return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${technicalID}`), stop };
+  return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${technicalID}`), cluster, stop };
 }
 
 /** Simulates everything around the controller. */

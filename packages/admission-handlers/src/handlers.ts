@@ -3,7 +3,10 @@ import {
   checkStructure,
   type FieldError,
   judgeShoot,
+  type Rule,
   semanticallyEqual,
+  type ShootRule,
+  type ShootUpdate,
   type StructureKind,
   toStatus,
   validateCloudProfile,
@@ -14,15 +17,18 @@ import { optionNames, optionsNow, type OptionsOf, refuseNearMisses, requireFunct
 import { type AdmissionRequest, allowed, type Handler, type Verdict, withWarnings } from './review.js';
 
 /** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
-export interface ShootHandlerOptions extends ShootOptions {
+export interface ShootHandlerOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends ShootOptions<Custom> {
   /** Looks up the CloudProfile of a Shoot. If it returns undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
   /** For options that change while the webhook runs. Called for each request; its options win, and its rules are added. */
-  readonly optionsOf?: () => ShootOptions;
+  readonly optionsOf?: () => ShootOptions<Custom>;
 }
 
 /** `ShootHandlerOptions` with a lookup that may be asynchronous. */
-export interface AsyncShootHandlerOptions extends Omit<ShootHandlerOptions, 'cloudProfileOf'> {
+export interface AsyncShootHandlerOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends Omit<
+  ShootHandlerOptions<Custom>,
+  'cloudProfileOf'
+> {
   /** Looks up the CloudProfile of a Shoot. If the result is undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
 }
@@ -47,7 +53,7 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
  * ```
  * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys are ignored.
  */
-export function shootHandler(options: AsyncShootHandlerOptions): Handler {
+export function shootHandler(options: AsyncShootHandlerOptions<ShootRule>): Handler {
   const { cloudProfileOf, optionsOf = () => ({}), ...fixed } = options ?? {};
   requireFunction('cloudProfileOf', cloudProfileOf);
   requireFunction('optionsOf', optionsOf);
@@ -100,7 +106,7 @@ const unknownProfile = (field: string, value: string | undefined): FieldError =>
   params: {},
 });
 
-/** Judges the machine image versions of CloudProfiles. */
+/** Judges the Kubernetes and machine image versions of CloudProfiles. */
 export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler {
   requireFunction('optionsOf', optionsOf);
   return (request) =>
@@ -108,7 +114,7 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
       ? allowed
       : firstRefusal(request, { kind: 'CloudProfile', group: 'core.gardener.cloud' }, [
           () => structure('CloudProfile', request),
-          () => validateCloudProfile(request.object as CloudProfile, optionsNow(optionsOf)),
+          () => validateCloudProfile(request.object as CloudProfile, { ...optionsNow(optionsOf), old: request.oldObject as CloudProfile }),
         ]);
 }
 

@@ -1,11 +1,11 @@
 import { nearMisses } from '@gardener-inplace/api';
-import type { JudgeShootOptions, ValidationOptions } from '@gardener-inplace/validation';
+import type { JudgeShootOptions, ShootRule, ValidationOptions } from '@gardener-inplace/validation';
 
 /** Returns the options for one request. */
 export type OptionsOf = () => ValidationOptions;
 
 /** How Shoots are judged. */
-export type ShootOptions = ValidationOptions & Pick<JudgeShootOptions, 'rules'>;
+export type ShootOptions<Custom extends ShootRule = ShootRule> = ValidationOptions & Pick<JudgeShootOptions<Custom>, 'rules'>;
 
 export const optionNames: readonly (keyof ShootOptions)[] = ['now', 'featureGates', 'vocabulary', 'strict', 'rules'];
 

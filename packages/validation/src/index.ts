@@ -12,6 +12,7 @@
  * @packageDocumentation
  */
 
+export type { ShootRule } from './custom-rule.js';
 export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
 export { asUpdateOf } from './defaulting/edits.js';
 export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';

@@ -153,10 +153,13 @@ export function describe(rule: string, params: Params, sentence: string, words: 
   return template === undefined ? sentence : fill(template, params);
 }
 
+/** What running a rule takes. */
+export type Runnable<Context> = Omit<Rule<Context>, 'condition' | 'source'> & Partial<Pick<Rule<Context>, 'condition' | 'source'>>;
+
 /** Rules that run in order until a decisive one fails. */
 export type Block<Context> = readonly Rule<Context>[];
 
-function toError<Context>({ id: rule, sentence, messages }: Rule<Context>, { type, path, value, params }: Finding): FieldError {
+function toError<Context>({ id: rule, sentence, messages }: Runnable<Context>, { type, path, value, params }: Finding): FieldError {
   const [field, detail] = [path.toString(), describe(rule, params, sentence, messages)];
   return value === undefined ? { rule, type, field, detail, params } : { rule, type, field, value, detail, params };
 }
@@ -169,7 +172,7 @@ function toError<Context>({ id: rule, sentence, messages }: Rule<Context>, { typ
  * ```
  * @param strict also run the rules that are stricter than upstream
  */
-export function runRules<Context>(rules: Block<Context>, context: Context, strict = true): readonly FieldError[] {
+export function runRules<Context>(rules: readonly Runnable<Context>[], context: Context, strict = true): readonly FieldError[] {
   const errors: FieldError[] = [];
   for (const rule of rules) {
     if (rule.strict && !strict) continue;

@@ -14,6 +14,7 @@ export {
   unchangedInDeletion,
   workerFields,
 } from './rules/extensions.js';
+export { additionsComplete, knownFlavors, knownImageSettings } from './rules/image-contents.js';
 export { poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './rules/in-place-pool/form.js';
 export { noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer, readableKubeletVersion } from './rules/in-place-pool/node-versions.js';
 export { noControllerCommands, noCycleOfPools, noOwnerOfPool, ownSecretsOnly, pendingPoolVersion } from './rules/in-place-pool/pool.js';
@@ -108,3 +109,11 @@ export {
 } from './rules/shoot/update-strategy.js';
 export { noChangeInDeletion, nodeLocalDNS, workerlessFields, workersOrWorkerless } from './rules/shoot/whole-shoot.js';
 export { oneVocabulary, readable } from './rules/structure.js';
+export {
+  distinctVersions,
+  latestVersionStays,
+  oneSupportedPerMinor,
+  soundLifeCycle,
+  staysAvailable,
+  versionsOffered,
+} from './rules/version-lists.js';

@@ -10,7 +10,7 @@ import {
 } from '@gardener-inplace/api';
 import { shootAdmission, type AdmissionRequest } from './model/admission.js';
 import type { ValidationOptions } from './model/input.js';
-import { namespacedProfileState, profileState } from './model/profile-overrides.js';
+import { namespacedProfileState, profileState } from './model/profile-state.js';
 import { shootState, shootUpdate } from './model/shoot-update.js';
 import { runBlocks, type FieldError } from './rule.js';
 import { cloudProfileRules, namespacedCloudProfileRules } from './rules/cloud-profile.js';
@@ -64,13 +64,19 @@ export function admitShoot(
   return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
-/** Validates the machine image versions of a CloudProfile. */
-export function validateCloudProfile(profile: Input<CloudProfile>, options: ValidationOptions = {}): readonly FieldError[] {
+/** Validates the Kubernetes and machine image versions of a CloudProfile, and nothing else in it. Pass `old` for an update. */
+export function validateCloudProfile(
+  profile: Input<CloudProfile>,
+  options: ValidationOptions & {
+    /** The stored profile, for an update. */
+    readonly old?: Input<CloudProfile> | undefined;
+  } = {},
+): readonly FieldError[] {
   const state = profileState(profile, options);
   return runBlocks(cloudProfileRules, state, state.settings.strict);
 }
 
-/** Validates a NamespacedCloudProfile against its parent. Pass `old` for an update. */
+/** Validates the versions of a NamespacedCloudProfile against its parent. Pass `old` for an update. */
 export function validateNamespacedCloudProfile(
   request: {
     /** The NamespacedCloudProfile to store. */

@@ -1,9 +1,10 @@
 import { nearMisses, requireOptions, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { type ShootRule, untyped } from './custom-rule.js';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import { admissionOf, isTouched } from './model/admission.js';
 import { isMembers, type ValidationOptions } from './model/input.js';
 import { shootState, shootUpdate, type ShootUpdate } from './model/shoot-update.js';
-import { runBlocks, runRules, type FieldError, type Rule } from './rule.js';
+import { runBlocks, runRules, type FieldError, type Rule, type Runnable } from './rule.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
 import { providerRules } from './rules/shoot/providers.js';
@@ -20,7 +21,7 @@ export interface ShootRequest {
 }
 
 /** The defaults suit manifests. A webhook sets `{ causes: 'first', unknownFields: 'ignore', defaults: false }`. */
-export interface JudgeShootOptions extends ValidationOptions {
+export interface JudgeShootOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends ValidationOptions {
   /** Decides which versions have expired: a `Date` or an RFC 3339 time. Required. */
   readonly now: string | Date;
   /** `first` stops after the first step that finds errors, as an API server does. Default: `all`. */
@@ -30,7 +31,7 @@ export interface JudgeShootOptions extends ValidationOptions {
   /** Whether to fill in what the server would: versions, images, reserved resources, the stored status. Default: true. */
   readonly defaults?: boolean;
   /** Your own rules, which run after the built-in ones. For a new Shoot, `old.spec` and every `before` are undefined. Default: none. */
-  readonly rules?: readonly Rule<ShootUpdate>[];
+  readonly rules?: readonly Custom[];
 }
 
 /** The verdict on a Shoot. */
@@ -67,12 +68,12 @@ interface Objects {
  * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option or a member of the request is misspelt.
  * Other unknown keys are ignored. Malformed objects never throw.
  */
-export function judgeShoot(request: ShootRequest, options: JudgeShootOptions): ShootJudgement {
+export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<ShootRule>): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
   refuseMisspelt(request);
   checkOptions(options);
   if ('rules' in request && !('rules' in options)) throw new TypeError('"rules" is an option: pass it in the second argument');
-  const custom = options.rules ?? [];
+  const custom = untyped(options.rules ?? []);
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
   const given = {
     shoot: toPlain(request.shoot),
@@ -140,11 +141,11 @@ function optionWarnings({ featureGates, strict, vocabulary }: ValidationOptions)
   return [...nearMisses(featureGates, ['InPlaceNodeUpdates'], 'feature gate'), ...ignored.filter((warning) => warning !== false)];
 }
 
-const isRule = (rule: Partial<Rule<never>> | undefined): boolean =>
+const isRule = (rule: Partial<Runnable<never>> | undefined): boolean =>
   typeof rule?.id === 'string' && typeof rule.sentence === 'string' && typeof rule.check === 'function';
 
 /** Throws a TypeError for a caller's mistake in the options. */
-export function checkOptions(options: JudgeShootOptions): void {
+export function checkOptions(options: JudgeShootOptions<ShootRule>): void {
   const [misspelt] = nearMisses(options, optionNames, 'option');
   if (misspelt !== undefined) throw new TypeError(misspelt);
   requireTime(options?.now, 'options.now');
@@ -181,7 +182,7 @@ function checksOf({ old, shoot, cloudProfile }: Objects, options: ValidationOpti
   return {
     rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
     /** Rules of others than Gardener's API server. They hold for any release of it. */
-    added: (custom: readonly Rule<ShootUpdate>[]) => [
+    added: (custom: readonly Runnable<ShootUpdate>[]) => [
       ...(update ? runRules(providerRules, update) : []),
       ...(custom.length > 0 ? runRules(custom, update ?? shootUpdate({}, shoot, options), strict) : []),
     ],

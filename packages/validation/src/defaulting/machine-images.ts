@@ -54,6 +54,7 @@ export const imageFits: CompletionRule = {
   source: 'getDefaultMachineImage; checked while defaults are filled in',
   messages: {
     'M-01/unknown-image': 'the CloudProfile has no image "{image}"; choose one of: {offered}',
+    'M-01/no-images': 'the CloudProfile lists no images; add "{image}" to it, or use another profile',
     'M-01/no-image': 'the CloudProfile has no image for {architecture}; choose a machine type of another architecture',
     'M-01/not-a-number':
       'the image version "{version}" is neither complete nor the beginning of one; write it like 1877.3.0, 1877.3 or 1877',
@@ -91,7 +92,8 @@ function offeredImage(pool: Pool, type: MachineType | undefined, images: readonl
   const { architecture, image: { version = '' } = {} } = pool;
   const wanted = version === '' ? `for ${architecture}` : `beginning with ${version}`;
   const offered = images.map(({ name }) => name);
-  const params = { problem: chosen.problem, pool: pool.name, image: chosen.name, version, architecture, wanted, offered };
+  const problem = chosen.problem === 'unknown-image' && offered.length === 0 ? 'no-images' : chosen.problem;
+  const params = { problem, pool: pool.name, image: chosen.name, version, architecture, wanted, offered };
   return { value: imageOf(pool), errors: completionErrors(imageFits, pool.path, version, params) };
 }
 

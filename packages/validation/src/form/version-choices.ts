@@ -1,4 +1,6 @@
 import { requireOptions, skipsMinor, toPlain } from '@gardener-inplace/api';
+import type { ShootRule } from '../custom-rule.js';
+import { untyped } from '../custom-rule.js';
 import { admissionOf, regionOf } from '../model/admission.js';
 import { isReachableFrom, readImageCatalog, type ImageVersion, type KubernetesOffer } from '../model/cloud-profile.js';
 import { settingsOf } from '../model/input.js';
@@ -39,7 +41,7 @@ export interface VersionChoices {
     | undefined;
 }
 
-type Options = Pick<JudgeShootOptions, 'now' | 'strict' | 'vocabulary' | 'rules'>;
+type Options = Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules'>;
 
 /** The steps of `judgeShoot` for an update that changes one field. `versionIn` reads that field if it is a Kubernetes version. */
 function judgeOf(
@@ -64,7 +66,7 @@ function judgeOf(
     const [update, version] = [updateOf(old, shoot, settings), chosenIn(shoot)];
     const errors = forAnyRelease(runUpdate(version, update), () => errorsOf(old));
     const refusals = old === shoot ? [] : runAdmission(version, admissionOf(update, offers.cloudProfile, offers));
-    return errors.concat(runRules(options.rules ?? [], update, settings.strict).map(reasonOf), refusals);
+    return errors.concat(runRules(untyped(options.rules ?? []), update, settings.strict).map(reasonOf), refusals);
   };
 }
 
@@ -139,7 +141,7 @@ export function versionChoices(
     /** The profile that the Shoot names. Undefined while it loads, which gives a `problem`. */
     readonly cloudProfile: unknown;
   },
-  options: Pick<JudgeShootOptions, 'now' | 'strict' | 'vocabulary' | 'rules'>,
+  options: Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules'>,
 ): VersionChoices {
   requireOptions('versionChoices', request, ['pool'], ['shoot', 'cloudProfile']);
   if (typeof request.pool !== 'string') throw new TypeError('versionChoices: "pool" must be the name of a pool');

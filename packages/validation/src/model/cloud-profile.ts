@@ -111,6 +111,11 @@ export interface Image {
   readonly versions: readonly ImageVersion[];
 }
 
+interface ImageEntry extends Image {
+  readonly path: FieldPath;
+  readonly updateStrategy: string | undefined;
+}
+
 /** A Kubernetes version on offer. */
 export interface KubernetesOffer extends Expirable {
   readonly version: string;
@@ -122,20 +127,20 @@ export interface KubernetesEntry extends KubernetesOffer {
 
 /** What a CloudProfile offers, as the rules see it. */
 export interface ImageCatalog extends InputProblems {
-  readonly images: readonly Image[];
+  readonly images: readonly ImageEntry[];
   /** Every version of every image, in order. */
   readonly versions: readonly ImageVersion[];
   readonly kubernetes: readonly KubernetesEntry[];
   find(image: string, version: string): ImageVersion | undefined;
 }
 
-const readImage = (given: unknown, path: FieldPath, read: Reader, capabilities: Capabilities): Image => {
+const readImage = (given: unknown, path: FieldPath, read: Reader, capabilities: Capabilities): ImageEntry => {
   const entry = read.object(given, path);
   const name = read.text(entry, path, 'name') ?? '';
   const versions = read
     .list(entry, path, 'versions')
     .map((version, index) => readImageVersion(version, name, path.child('versions').index(index), read, capabilities));
-  return { name, versions };
+  return { name, versions, path, updateStrategy: textOf(memberAt(entry, 'updateStrategy')) };
 };
 
 /** The Kubernetes versions of a CloudProfile of any shape. */

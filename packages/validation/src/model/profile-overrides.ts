@@ -1,18 +1,5 @@
 import { toPlain, type CloudProfile, type Input, type NamespacedCloudProfile } from '@gardener-inplace/api';
-import { readImageCatalog, type ImageVersion, type KubernetesEntry } from './cloud-profile.js';
-import {
-  entriesOf,
-  memberAt,
-  membersOf,
-  settingsOf,
-  textOf,
-  textsOf,
-  type InputProblems,
-  type Members,
-  type Settings,
-  type ValidationOptions,
-} from './input.js';
-import { semanticallyEqual } from './semantic-equality.js';
+import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
 import { instantOf } from './versions.js';
 
 /** The parent's entries in their order, then the new ones. */
@@ -111,82 +98,4 @@ export function mergeCloudProfile(parent: Input<CloudProfile>, namespaced: Input
     metadata: { ...membersOf(memberAt(namespaced, 'metadata')) },
     spec: { ...inherited, ...Object.fromEntries(merged) },
   });
-}
-
-/** What rules about a profile's own versions look at. */
-export interface ProfileState extends InputProblems {
-  readonly settings: Settings;
-  readonly versions: readonly ImageVersion[];
-}
-
-/** A version that the parent has as well, and what this profile said about it before. */
-interface OverriddenVersion {
-  readonly version: ImageVersion;
-  readonly before: ImageVersion | undefined;
-}
-
-/** What rules about a NamespacedCloudProfile look at. */
-export interface NamespacedProfileState extends ProfileState {
-  readonly isUpdate: boolean;
-  /** Versions of the parent that are given another expiration date here. */
-  readonly overrides: readonly OverriddenVersion[];
-  /** Versions that were made here before the parent got them. */
-  readonly overtaken: readonly (OverriddenVersion & { readonly before: ImageVersion })[];
-}
-
-/** The Kubernetes versions of a NamespacedCloudProfile. */
-export interface KubernetesOverrides {
-  readonly kubernetes: readonly {
-    readonly version: KubernetesEntry;
-    readonly before: KubernetesEntry | undefined;
-    readonly isInParent: boolean;
-  }[];
-}
-
-/** Context for rules about a CloudProfile of any shape. */
-export function profileState(profile: unknown, options: ValidationOptions): ProfileState {
-  const settings = settingsOf(options);
-  const { versions, defects, contradictions } = readImageCatalog(profile, settings);
-  return { settings, versions, defects, contradictions };
-}
-
-export const withoutLifeCycle = ({ entry: { expirationDate: _date, lifecycle: _stages, ...entry } }: ImageVersion): object => entry;
-
-/** An override has only a version and its life cycle. An entry with more defines a version of its own. */
-const saysMore = (version: ImageVersion): boolean =>
-  Object.entries(withoutLifeCycle(version)).some(([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined));
-
-const byVersion = (entries: readonly KubernetesEntry[]) => new Map(entries.map((entry) => [entry.version, entry]));
-
-/** Context for rules about a NamespacedCloudProfile of any shape. */
-export function namespacedProfileState(
-  request: { readonly profile?: unknown; readonly old?: unknown; readonly parent?: unknown },
-  options: ValidationOptions,
-): NamespacedProfileState & KubernetesOverrides {
-  const settings = settingsOf(options);
-  const isUpdate = request.old !== undefined && request.old !== null;
-  const { versions, kubernetes, defects, contradictions } = readImageCatalog(request.profile, settings);
-  const parent = readImageCatalog(request.parent, settings);
-  const old = readImageCatalog(request.old, settings);
-  const [inherited, earlier] = [byVersion(parent.kubernetes), byVersion(old.kubernetes)];
-
-  const shared = versions
-    .filter(({ image, version }) => parent.find(image, version))
-    .map((version) => ({ version, before: isUpdate ? old.find(version.image, version.version) : undefined }));
-  const isOvertaken = (each: OverriddenVersion): each is OverriddenVersion & { readonly before: ImageVersion } =>
-    each.before !== undefined && saysMore(each.before);
-  return {
-    settings,
-    versions: versions.filter(({ image, version }) => !parent.find(image, version)),
-    isUpdate,
-    kubernetes: (inherited.size === 0 ? [] : kubernetes).map((each) => ({
-      version: each,
-      before: earlier.get(each.version),
-      isInParent: inherited.has(each.version),
-    })),
-    overrides: shared.filter((each) => !isOvertaken(each)),
-    overtaken: shared.filter(isOvertaken),
-    defects,
-    contradictions,
-  };
 }

@@ -109,6 +109,19 @@ export function meetsConstraint(kubelet: string, constraint: string): boolean {
   return alternatives.every((met) => met !== undefined) && alternatives.some((met) => met === true);
 }
 
+const strictComparison =
+  /^(?:!=|[<>]=?|=[<>]?|~>?|\^)?v?(?:\d+|[xX*])(?:\.(?:\d+|[xX*])){0,2}(?:-[A-Za-z\d-]+(?:\.[A-Za-z\d-]+)*)?(?:\+[A-Za-z\d.-]+)?$/;
+
+/** Whether Gardener can read a constraint. Comparisons are separated by a comma or a space, and nothing is left over. */
+export const isConstraint = (text: string): boolean =>
+  text.length <= 512 &&
+  text
+    .replace(/(\S+)\s+-\s+(\S+)/g, '>=$1 <=$2')
+    .replace(/([=<>~^])\s+/g, '$1')
+    .split('||')
+    .flatMap((alternative) => alternative.trim().split(/\s*,\s*|\s+/))
+    .every((comparison) => strictComparison.test(comparison));
+
 /** What has a life cycle: versions of machine images and of Kubernetes. */
 export interface Expirable {
   readonly expirationDate: string | undefined;

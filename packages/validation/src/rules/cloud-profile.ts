@@ -1,17 +1,27 @@
 import { orderVersions, parseVersion, type Vocabulary } from '@gardener-inplace/api';
 import type { ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
 import { memberAt, type Settings } from '../model/input.js';
+import { definingFieldsOf } from '../model/profile-overrides.js';
 import {
-  definingFieldsOf,
-  withoutLifeCycle,
   type KubernetesOverrides,
   type NamespacedProfileState,
   type ProfileState,
-} from '../model/profile-overrides.js';
+  type VersionLists,
+  withoutLifeCycle,
+} from '../model/profile-state.js';
 import { semanticallyEqual } from '../model/semantic-equality.js';
 import { expiryOf, instantOf, whyInactive, type Expirable } from '../model/versions.js';
 import { forbidden, invalid, notSupported, required, type Block, type FieldPath, type Finding, type Params, type Rule } from '../rule.js';
+import { additionsComplete, knownFlavors, knownImageSettings } from './image-contents.js';
 import { oneVocabulary, readable } from './structure.js';
+import {
+  distinctVersions,
+  latestVersionStays,
+  oneSupportedPerMinor,
+  soundLifeCycle,
+  staysAvailable,
+  versionsOffered,
+} from './version-lists.js';
 
 /** The in-place section of an image version. */
 const sectionPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
@@ -100,20 +110,22 @@ export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
 interface Override {
   readonly version: ImageVersion | KubernetesEntry;
   readonly before: Expirable | undefined;
+  readonly offered?: Expirable | undefined;
 }
 
 function refusedExpiry(
-  { version, before }: Override,
+  { version, before, offered = before }: Override,
   { isUpdate, settings }: NamespacedProfileState,
   about: Params = {},
 ): readonly Finding[] {
   const hasStages = version.lifecycle.length > 0;
   const [field, expirationDate] = [version.path.child(hasStages ? 'lifecycle' : 'expirationDate'), expiryOf(version)];
   const params = { ...about, version: version.version };
-  if (!hasStages && expirationDate === undefined) return [invalid(field, null, { ...params, problem: 'missing' })];
+  const mayStayOpen = before !== undefined && 'image' in version;
+  if (!hasStages && expirationDate === undefined) return mayStayOpen ? [] : [invalid(field, null, { ...params, problem: 'missing' })];
   if (!isUpdate || whyInactive(version, settings.now) !== 'expired') return [];
   const isUnchanged =
-    before && whyInactive(before, settings.now) === 'expired' && Object.is(instantOf(expiryOf(before)), instantOf(expirationDate));
+    offered && whyInactive(offered, settings.now) === 'expired' && Object.is(instantOf(expiryOf(offered)), instantOf(expirationDate));
   return isUnchanged
     ? []
     : [invalid(field, expirationDate, { ...params, problem: 'past', expirationDate: expirationDate ?? 'the expiry' })];
@@ -124,15 +136,15 @@ export const overrideExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-02',
   sentence: 'An override of an image version has an expiration date or a life cycle, and an update does not move the expiry into the past.',
   condition:
-    'Invalid at expirationDate when both are missing; on update, at whichever is given when the expiry has passed and differs from before.',
-  exceptions: 'Versions that the parent does not have; V-NCP-04.',
+    'Invalid at expirationDate when both are missing from a new override; on update, at whichever is given when the expiry has passed and differs from before.',
+  exceptions: 'Versions that the parent does not have.',
   source: 'validateMachineImageOverrides',
   since: '1.124',
   messages: {
     'V-NCP-02/missing': 'must be set: an override of version {version} needs an expiration date or a lifecycle',
     'V-NCP-02/past': '{expirationDate} is in the past; choose a later time',
   },
-  check: (state) => state.overrides.flatMap((each) => refusedExpiry(each, state, { image: each.version.image })),
+  check: (state) => [...state.overrides, ...state.overtaken].flatMap((each) => refusedExpiry(each, state, { image: each.version.image })),
 };
 
 /** A version that a project added before its parent did may stay unchanged, because pools already use it. */
@@ -168,14 +180,25 @@ export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverri
     }),
 };
 
+const listRules = [
+  versionsOffered,
+  distinctVersions,
+  latestVersionStays,
+  soundLifeCycle,
+  oneSupportedPerMinor,
+  knownImageSettings,
+  knownFlavors,
+];
+
 /** A CloudProfile by itself. */
-export const cloudProfileRules: readonly Block<ProfileState>[] = [
+export const cloudProfileRules: readonly Block<ProfileState & VersionLists>[] = [
   [readable, oneVocabulary],
-  [readableVersion, readableMinimum, minimumWithinReach],
+  [readableVersion, readableMinimum, minimumWithinReach, staysAvailable],
+  listRules,
 ];
 
 /** A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile. */
-export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState & KubernetesOverrides>[] = [
+export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState & KubernetesOverrides & VersionLists>[] = [
   [readable, oneVocabulary],
   [
     kubernetesOverrides,
@@ -185,5 +208,7 @@ export const namespacedCloudProfileRules: readonly Block<NamespacedProfileState 
     readableVersion,
     readableMinimum,
     minimumWithinReach,
+    additionsComplete,
   ],
+  listRules,
 ];

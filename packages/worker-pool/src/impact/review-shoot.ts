@@ -1,9 +1,18 @@
-import { type FieldError, judgeShoot, type JudgeShootOptions, type ShootJudgement, type ShootRequest } from '@gardener-inplace/validation';
+import {
+  type FieldError,
+  judgeShoot,
+  type JudgeShootOptions,
+  type Rule,
+  type ShootJudgement,
+  type ShootRequest,
+  type ShootRule,
+  type ShootUpdate,
+} from '@gardener-inplace/validation';
 import type { ProviderData } from './pool-effect.js';
 import { impactOf, type ShootImpact } from './shoot-impact.js';
 
 /** The options of `judgeShoot`, and what is known about the provider's part of a pool's hash. */
-export interface ReviewShootOptions extends JudgeShootOptions {
+export interface ReviewShootOptions<Custom extends ShootRule = Rule<ShootUpdate>> extends JudgeShootOptions<Custom> {
   /** What the provider extension adds to a pool's hash. Default: unknown, so such changes are listed under `providerDecides`. */
   readonly providerData?: ProviderData | undefined;
 }
@@ -27,7 +36,7 @@ export interface ShootReview extends ShootJudgement {
  * ```
  * @throws TypeError as `judgeShoot` does. Malformed objects never throw.
  */
-export function reviewShoot(request: ShootRequest, options: ReviewShootOptions): ShootReview {
+export function reviewShoot(request: ShootRequest, options: ReviewShootOptions<ShootRule>): ShootReview {
   const judgement = judgeShoot(request, options);
   const { errors, shoot, old } = judgement;
   const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, options.providerData);

@@ -3,6 +3,7 @@ import { features } from './features/features.js';
 import { garden } from './garden/garden.js';
 import { whyNoGo } from './harness/go-program.js';
 import type { Effort, Outcome } from './outcome.js';
+import { profiles } from './profiles/profiles.js';
 import { shoots } from './shoots/shoots.js';
 import { validation } from './validation/validation.js';
 
@@ -15,6 +16,7 @@ interface Subject {
 const subjects: readonly Subject[] = [
   { name: 'features', count: 100_000, run: features },
   { name: 'validation', count: 20_000, run: validation },
+  { name: 'profiles', count: 100_000, run: profiles },
   { name: 'garden', count: 1, run: garden },
   { name: 'shoots', count: 100_000, run: shoots },
 ];

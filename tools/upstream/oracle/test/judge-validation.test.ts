@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { createRandom } from '../src/harness/random.js';
-import { judgeProfile, judgeShoot, judgeVersions } from '../src/validation/judge.js';
+import { judgeShoot, judgeVersions } from '../src/validation/judge.js';
 import { askShoot } from '../src/validation/questions.js';
 
 const shoot = (version: string, pool: object = {}, part: object = {}) => ({
@@ -60,15 +60,6 @@ describe('an update of a Shoot', () => {
     const unparsable = { shoot: { old: shoot('latest'), new: shoot('1.33.1'), gate: true } };
     expect(kinds(judgeShoot(unparsable, { panic: 'nil' }))).toEqual(['upstream crashes on an unparsable version']);
     expect(kinds(judgeShoot(downgrade, { panic: 'nil' }))).toEqual(['different']);
-  });
-});
-
-describe('a CloudProfile', () => {
-  const profile = (version: string) => ({ cloudProfile: { spec: { machineImages: [{ name: 'i', versions: [{ version }] }] } } });
-
-  it('explains a refused number only where one is too large', () => {
-    expect(kinds(judgeProfile(profile('1.9007199254740993'), { answer: [] }))).toEqual(['a number beyond 2^53 is refused']);
-    expect(kinds(judgeProfile(profile('latest'), { answer: [] }))).toEqual(['different']);
   });
 });
 

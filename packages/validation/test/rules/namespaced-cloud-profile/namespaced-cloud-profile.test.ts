@@ -7,6 +7,7 @@ const at = 'spec.machineImages[0].versions[0]';
 const parent = cloudProfile([{ version: '1.0.0' }, { version: '1.1.0' }]);
 const now = '2026-01-01T00:00:00Z';
 const namespaced = (version: object): NamespacedCloudProfile => cloudProfile([version]) as unknown as NamespacedCloudProfile;
+const cri = [{ name: 'containerd' }];
 const future = { expirationDate: '2099-01-01T00:00:00Z' };
 const past = { expirationDate: '2020-01-01T00:00:00Z' };
 
@@ -29,7 +30,7 @@ describe('V-NCP-01: a version of the parent is given another expiration date and
   });
 
   it('takes empty for absent', () => {
-    expect(ask({ version: '1.0.0', ...future, cri: [], architectures: [], classification: '', kubeletVersionConstraint: '' })).toEqual([]);
+    expect(ask({ version: '1.0.0', ...future, cri: [], architectures: [] })).toEqual([]);
   });
 });
 
@@ -45,6 +46,7 @@ describe('V-NCP-02: an override says when it expires', () => {
       { version: '1.1.0', ...future },
       [`V-NCP-02 Invalid ${at}.expirationDate`],
     ],
+    ['taken away again', { version: '1.0.0' }, { version: '1.0.0', ...future }, []],
     ['past as before', { version: '1.0.0', ...past }, { version: '1.0.0', ...past }, []],
     [
       'past as before, spelled otherwise',
@@ -67,17 +69,21 @@ describe('versions the parent does not have are judged as in a CloudProfile', ()
     ],
     ['version unreadable', { version: 'x' }, [`V-CP-02 Invalid ${at}.version`]],
   ])('%s', (_, version, expected) => {
-    expect(ask(version)).toEqual(expected);
+    expect(ask({ ...version, cri })).toEqual(expected);
+  });
+
+  it('but get no defaults', () => {
+    expect(ask({ version: '2.0.0' })).toEqual([`V-NCP-06 Required ${at}.cri`]);
   });
 });
 
 describe('V-NCP-04: a version made here before the parent got it stays as it is', () => {
-  const own = { version: '1.0.0', architectures: ['amd64'], inPlaceUpdates: { supported: true } };
+  const own = { version: '1.0.0', cri, architectures: ['amd64'], inPlaceUpdates: { supported: true } };
   it.each([
     ['the same', own, own, []],
-    ['another expiration date', { ...own, ...past }, { ...own, ...future }, []],
+    ['another expiration date', { ...own, ...future }, { ...own, ...past }, []],
     ['another in-place section', { ...own, inPlaceUpdates: { supported: false } }, own, [`V-NCP-04 Forbidden ${at}`]],
-    ['a field gone', { version: '1.0.0', architectures: ['amd64'] }, own, [`V-NCP-04 Forbidden ${at}`]],
+    ['a field gone', { version: '1.0.0', cri, architectures: ['amd64'] }, own, [`V-NCP-04 Forbidden ${at}`]],
   ])('%s', (_, version, old, expected) => {
     expect(ask(version, old)).toEqual(expected);
   });
@@ -94,7 +100,7 @@ describe('an override may have a life cycle instead of an expiration date', () =
     ['extended', later, earlier, []],
     ['moved into the past', earlier, later, [`V-NCP-02 Invalid ${at}.lifecycle`]],
     ['the same past date as before', earlier, { version: '1.0.0', ...past }, []],
-    ['on a version that the parent got later', { ...later, architectures: ['amd64'] }, { version: '1.0.0', architectures: ['amd64'] }, []],
+    ['on a version that the parent got later', { ...later, cri }, { version: '1.0.0', cri }, []],
     ['with an unreadable time', until('soon'), undefined, [`SHAPE-01 Invalid ${at}.lifecycle[1].startTime`]],
   ])('%s', (_, version, old, expected) => {
     expect(ask(version, old)).toEqual(expected);
@@ -102,13 +108,18 @@ describe('an override may have a life cycle instead of an expiration date', () =
 });
 
 describe("V-NCP-05: a Kubernetes version overrides one of the parent's", () => {
-  const listing = (version: object) => cloudProfile([], { kubernetes: { versions: [version] } }) as never;
+  const listing = (...versions: readonly object[]) => cloudProfile([], { kubernetes: { versions } }) as never;
   it.each([
     [{ version: '1.33.2', ...future }, []],
     [{ version: '1.33.3', ...future }, ['NotSupported spec.kubernetes.versions[0].version']],
+    [{ version: '1.34.1', ...future }, ['Invalid spec.kubernetes.versions[0].expirationDate']],
+    [{ version: '1.33.2', ...future, classification: 'preview' }, ['Forbidden spec.kubernetes.versions[0].classification']],
     [{ version: '1.33.2' }, ['Invalid spec.kubernetes.versions[0].expirationDate']],
   ])('%j', (version, expected) => {
-    const errors = validateNamespacedCloudProfile({ profile: listing(version), parent: listing({ version: '1.33.2' }) }, { now });
+    const errors = validateNamespacedCloudProfile(
+      { profile: listing(version), parent: listing({ version: '1.33.2' }, { version: '1.34.1' }) },
+      { now },
+    );
     expect(errors.map(({ type, field }) => `${type} ${field}`)).toEqual(expected);
   });
 });

@@ -41,7 +41,7 @@ const chapters: readonly Chapter[] = [
   {
     prefix: 'V-CP',
     title: 'CloudProfile',
-    intro: 'Checked by `validateCloudProfile`, and for the versions that a NamespacedCloudProfile adds.',
+    intro: 'Checked by `validateCloudProfile`, and for the versions in a NamespacedCloudProfile.',
   },
   { prefix: 'V-NCP', title: 'NamespacedCloudProfile', intro: 'Checked by `validateNamespacedCloudProfile`.' },
   {

@@ -1,10 +1,10 @@
-import { compareVersions, type CloudProfile, type Shoot } from '@gardener-inplace/api';
-import { runRules, shootState, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
+import { compareVersions, type Shoot } from '@gardener-inplace/api';
+import { runRules, shootState, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
 import { knownFeatures } from '@gardener-inplace/validation/rules';
 import type { Envelope } from '../harness/trial.js';
 import { compare, different, explained, same, type Verdict } from '../harness/verdict.js';
 import { crashesUpstream, isBeyondOurNumbers, isConstraintList, explainDifference } from './explanations.js';
-import type { CreationQuestion, ProfileQuestion, ShootQuestion, VersionQuestion } from './questions.js';
+import type { CreationQuestion, ShootQuestion, VersionQuestion } from './questions.js';
 import type { Json } from './json.js';
 import { isAboutEncryption, isInScope, kindOf, written, type Complaint } from './scope.js';
 
@@ -41,13 +41,6 @@ const judgeAnswer = (
     );
   const mark = crashesUpstream(old, current);
   return [mark === undefined || ours.length === 0 ? different(about, ours, panic) : explained(about, mark)];
-};
-
-export const judgeProfile = ({ cloudProfile }: ProfileQuestion, { answer, panic }: Envelope<Complaints>): readonly Verdict[] => {
-  const ours = written(validateCloudProfile(cloudProfile as unknown as CloudProfile));
-  const reason = (theirs: readonly string[]): string | undefined =>
-    theirs.every((each) => ours.includes(each)) && isBeyondOurNumbers(cloudProfile) ? beyond : undefined;
-  return answer === undefined ? [different('profile', ours, panic)] : judgeComplaints('profile', ours, answer, reason);
 };
 
 const beyond = 'a number beyond 2^53 is refused';

@@ -1,6 +1,5 @@
 import type { VersionOperator } from '@gardener-inplace/api';
 import type { Random } from '../harness/random.js';
-import { cloudProfile } from './cloud-profiles.js';
 import type { FeatureHistory } from './feature-history.js';
 import { objectAt, put, type Json } from './json.js';
 import { setDefaulted, sometimesSelfHosted, withSettings } from './settings.js';
@@ -14,10 +13,6 @@ export interface ShootQuestion {
 
 export interface CreationQuestion {
   readonly creation: { readonly shoot: Json; readonly gate: boolean };
-}
-
-export interface ProfileQuestion {
-  readonly cloudProfile: Json;
 }
 
 export interface VersionQuestion {
@@ -42,8 +37,6 @@ export const askCreation = (random: Random, history?: FeatureHistory): CreationQ
   setDefaulted([created], random);
   return { creation: { shoot: created, gate: random.chance(0.7) } };
 };
-
-export const askProfile = (random: Random): ProfileQuestion => ({ cloudProfile: cloudProfile(random) });
 
 const operators: readonly VersionOperator[] = ['<', '<=', '>', '>=', '='];
 

@@ -6,7 +6,6 @@ export interface Complaint {
 }
 
 const pool = 'spec\\.provider\\.workers\\[\\d+\\]';
-const image = 'spec\\.machineImages\\[\\d+\\]\\.versions\\[\\d+\\]';
 
 /**
  * What our rules are about: the types and fields of their complaints. Upstream judges much else, and some of it at the same field but with
@@ -26,8 +25,6 @@ const scope: readonly (readonly [types: string, field: string])[] = [
   ['Invalid', '(metadata\\.namespace|spec\\.(seedName|secretBindingName|kubernetes\\.kubeControllerManager\\.nodeCIDRMaskSize))'],
   ['Forbidden', 'spec\\.(addons|hibernation|systemComponents|cloudProfileName|\\w+BindingName|dns\\.providers\\[\\d+\\]\\.secretName)'],
   ['Forbidden', 'spec\\.kubernetes\\.(kubeAPIServer|kubeProxy|kubeScheduler|clusterAutoscaler\\.|kubeControllerManager\\.featureGates).*'],
-  ['Invalid|Required', `${image}\\.version`],
-  ['Invalid', `${image}\\.minVersionForInPlaceUpdate`],
 ];
 
 const patterns = scope.map(([types, field]) => new RegExp(`^(${types}) ${field}$`, 's'));

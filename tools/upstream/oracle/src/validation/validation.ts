@@ -5,10 +5,10 @@ import { report } from '../harness/report.js';
 import { runTrial } from '../harness/trial.js';
 import type { Effort, Outcome } from '../outcome.js';
 import { readFeatureHistory } from './feature-history.js';
-import { judgeCreation, judgeProfile, judgeShoot, judgeVersions } from './judge.js';
-import { askCreation, askProfile, askShoot, askVersions } from './questions.js';
+import { judgeCreation, judgeShoot, judgeVersions } from './judge.js';
+import { askCreation, askShoot, askVersions } from './questions.js';
 
-/** Compares `validation` with Gardener's own: updates and creations of Shoots, CloudProfiles, and how versions compare. */
+/** Compares `validation` with Gardener's own: updates and creations of Shoots, and how versions compare. */
 export const validation = ({ count, seed }: Effort): readonly Outcome[] => {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];
@@ -19,7 +19,6 @@ export const validation = ({ count, seed }: Effort): readonly Outcome[] => {
   const tallies = [
     ['updates of a Shoot', runTrial({ count, random, ask: () => askShoot(random, history), judge: judgeShoot }, program)],
     ['creations of a Shoot', runTrial({ count, random, ask: () => askCreation(random, history), judge: judgeCreation }, program)],
-    ['CloudProfiles', runTrial({ count, random, ask: askProfile, judge: judgeProfile }, program)],
     ['pairs of versions', runTrial({ count, random, ask: askVersions, judge: judgeVersions }, program)],
   ] as const;
   return tallies.map(([what, tally]) => ({

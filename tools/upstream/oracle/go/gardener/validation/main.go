@@ -30,7 +30,8 @@ type question struct {
 		Shoot v1beta1.Shoot `json:"shoot"`
 		Gate  bool          `json:"gate"`
 	} `json:"creation"`
-	CloudProfile *v1beta1.CloudProfile `json:"cloudProfile"`
+	CloudProfile *profileChange    `json:"cloudProfile"`
+	Namespaced   *namespacedChange `json:"namespaced"`
 	Versions     *struct {
 		Left     string `json:"left"`
 		Operator string `json:"operator"`
@@ -76,9 +77,9 @@ func answer(asked question) any {
 		convert(&asked.Creation.Shoot, created)
 		return complaints(append(corevalidation.ValidateInPlaceUpdateStrategyOnCreation(created), corevalidation.ValidateShoot(created)...))
 	case asked.CloudProfile != nil:
-		profile := &core.CloudProfile{}
-		convert(asked.CloudProfile, profile)
-		return complaints(corevalidation.ValidateCloudProfile(profile))
+		return asked.CloudProfile.judge()
+	case asked.Namespaced != nil:
+		return asked.Namespaced.judge(server)
 	case asked.Versions != nil:
 		result, err := versionutils.CompareVersions(asked.Versions.Left, asked.Versions.Operator, asked.Versions.Right)
 		return comparison{Result: result, Incomparable: err != nil}

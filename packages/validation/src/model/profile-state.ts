@@ -1,0 +1,124 @@
+import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api';
+import { type ImageCatalog, type ImageVersion, type KubernetesEntry, readImageCatalog } from './cloud-profile.js';
+import { type InputProblems, memberAt, type Settings, settingsOf, type ValidationOptions } from './input.js';
+import { type Capabilities, capabilitiesIn } from './machine-types.js';
+import { mergeCloudProfile } from './profile-overrides.js';
+import { semanticallyEqual } from './semantic-equality.js';
+import type { Expirable } from './versions.js';
+
+/** What rules about a profile's own versions look at. */
+export interface ProfileState extends InputProblems {
+  readonly settings: Settings;
+  readonly versions: readonly ImageVersion[];
+}
+
+/** A version that the parent has as well, and what this profile said about it before. */
+interface OverriddenVersion {
+  readonly version: ImageVersion;
+  readonly before: ImageVersion | undefined;
+  /** What Shoots were offered before, by this profile or its parent. */
+  readonly offered?: Expirable | undefined;
+}
+
+/** What rules about a NamespacedCloudProfile look at. */
+export interface NamespacedProfileState extends ProfileState {
+  readonly isUpdate: boolean;
+  /** Versions of the parent that are given another expiration date here. */
+  readonly overrides: readonly OverriddenVersion[];
+  /** Versions that were made here before the parent got them. */
+  readonly overtaken: readonly (OverriddenVersion & { readonly before: ImageVersion })[];
+}
+
+/** The Kubernetes versions of a NamespacedCloudProfile. */
+export interface KubernetesOverrides {
+  readonly kubernetes: readonly {
+    readonly version: KubernetesEntry;
+    readonly before: KubernetesEntry | undefined;
+    readonly offered?: Expirable | undefined;
+    readonly isInParent: boolean;
+  }[];
+}
+
+/** What rules about the lists of versions look at, in both kinds of profile. */
+export interface VersionLists {
+  readonly settings: Settings;
+  /** What the object itself lists, and what it listed before an update. */
+  readonly own: ImageCatalog;
+  readonly old: ImageCatalog | undefined;
+  /** Undefined for a CloudProfile. */
+  readonly parent: ImageCatalog | undefined;
+  /** What Shoots are offered: with a parent, the two merged. */
+  readonly offered: ImageCatalog;
+  readonly capabilities: Capabilities;
+  /** The update adds the first capabilities or removes the last. The server then derives the flavors, or drops them. */
+  readonly isMigration: boolean;
+  /** It has a `spec.type`. An excerpt without one may leave a list out. */
+  readonly isWhole: boolean;
+}
+
+const isGiven = (object: unknown): boolean => object !== undefined && object !== null;
+
+/** Context for rules about a CloudProfile of any shape. */
+export function profileState(profile: unknown, options: ValidationOptions & { readonly old?: unknown }): ProfileState & VersionLists {
+  const settings = settingsOf(options);
+  const [own, capabilities] = [readImageCatalog(profile, settings), capabilitiesIn(profile)];
+  const old = isGiven(options?.old) ? readImageCatalog(options.old, settings) : undefined;
+  const isMigration = old !== undefined && capabilitiesIn(options.old).size > 0 !== capabilities.size > 0;
+  const isWhole = memberAt(profile, 'spec', 'type') !== undefined;
+  const { versions, defects, contradictions } = own;
+  return { settings, versions, defects, contradictions, own, old, parent: undefined, offered: own, capabilities, isMigration, isWhole };
+}
+
+export const withoutLifeCycle = ({ entry: { expirationDate: _date, lifecycle: _stages, ...entry } }: ImageVersion): object => entry;
+
+/** An override has only a version and its life cycle. An entry with more defines a version of its own. */
+const saysMore = (version: ImageVersion): boolean =>
+  Object.entries(withoutLifeCycle(version)).some(([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined));
+
+const byVersion = (entries: readonly KubernetesEntry[]) => new Map(entries.map((entry) => [entry.version, entry]));
+
+/** Context for rules about a NamespacedCloudProfile of any shape. */
+export function namespacedProfileState(
+  request: { readonly profile?: unknown; readonly old?: unknown; readonly parent?: unknown },
+  options: ValidationOptions,
+): NamespacedProfileState & KubernetesOverrides & VersionLists {
+  const settings = settingsOf(options);
+  const isUpdate = isGiven(request.old);
+  const own = readImageCatalog(request.profile, settings);
+  const { versions, kubernetes, defects, contradictions } = own;
+  const merged = mergeCloudProfile(request.parent as CloudProfile, request.profile as NamespacedCloudProfile);
+  const parent = readImageCatalog(request.parent, settings);
+  const old = readImageCatalog(request.old, settings);
+  const stored = readImageCatalog(
+    isUpdate && mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile),
+    settings,
+  );
+  const offered = byVersion(stored.kubernetes);
+  const [inherited, earlier] = [byVersion(parent.kubernetes), byVersion(old.kubernetes)];
+
+  const shared: readonly OverriddenVersion[] = versions
+    .filter(({ image, version }) => parent.find(image, version))
+    .map((version) => ({
+      version,
+      before: isUpdate ? old.find(version.image, version.version) : undefined,
+      offered: stored.find(version.image, version.version),
+    }));
+  const isOvertaken = (each: OverriddenVersion): each is OverriddenVersion & { readonly before: ImageVersion } =>
+    each.before !== undefined && saysMore(each.before);
+  return {
+    ...{ settings, own, parent, old: isUpdate ? old : undefined, offered: readImageCatalog(merged, settings) },
+    ...{ capabilities: capabilitiesIn(request.parent), isMigration: false, isWhole: false },
+    versions: versions.filter(({ image, version }) => !parent.find(image, version)),
+    isUpdate,
+    kubernetes: (inherited.size === 0 ? [] : kubernetes).map((each) => ({
+      version: each,
+      before: earlier.get(each.version),
+      offered: offered.get(each.version),
+      isInParent: inherited.has(each.version),
+    })),
+    overrides: shared.filter((each) => !isOvertaken(each)),
+    overtaken: shared.filter(isOvertaken),
+    defects,
+    contradictions,
+  };
+}
