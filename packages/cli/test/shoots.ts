@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stringify } from 'yaml';
@@ -41,15 +41,17 @@ export const shoot = (spec: object = {}, pool: object = {}) => ({
   },
 });
 
-/** Runs a command line; each list of objects in it becomes a YAML file. */
-export async function withFiles(...words: readonly (string | readonly object[])[]): Promise<Outcome> {
+/** Runs a command line; each list of objects in it becomes a YAML file, which `{ folder }` puts in a folder of its own. */
+export async function withFiles(...words: readonly (string | readonly object[] | { folder: readonly object[] })[]): Promise<Outcome> {
   const folder = await mkdtemp(join(tmpdir(), 'cli-shoots-'));
   try {
     const written = words.map(async (word, index) => {
       if (typeof word === 'string') return word;
-      const file = join(folder, `${index}.yaml`);
-      await writeFile(file, word.map((object) => stringify(object)).join('---\n'));
-      return file;
+      const path = join(folder, 'folder' in word ? `${index}` : `${index}.yaml`);
+      if ('folder' in word) await mkdir(path);
+      const [file, objects] = 'folder' in word ? [join(path, 'all.yaml'), word.folder] : [path, word];
+      await writeFile(file, objects.map((object) => stringify(object)).join('---\n'));
+      return path;
     });
     return await runCommand(await Promise.all(written));
   } finally {

@@ -3,49 +3,113 @@ import type { JudgeShootOptions } from '@gardener-inplace/validation';
 import { type PoolImpact, reviewShoot, type ShootImpact, type Trigger } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { required } from '../command-line/required.js';
-import { typed, typedWithWarning } from '../files/kinds.js';
-import { type FileObject, readFiles } from '../files/read-objects.js';
+import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
+import { isFolder } from '../files/list-files.js';
+import type { FileObject } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
-import { readProfiles } from '../shoots/profiles.js';
-import { assumedVersions, chooseShoot, earlierShoot, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
-import { nameOf } from '../validation/identity.js';
+import { forEachShoot, isInNamespace, readShootFiles, severalShoots, type ShootAnswer, shootBlocks } from '../shoots/each-shoot.js';
+import { type Profiles, readProfiles } from '../shoots/profiles.js';
+import { assumedVersions, chooseShoot, earlierShoot, titleOf, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
+import { identityOf, nameOf } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
-/** What changing a Shoot causes, pool by pool; exit code 1 where the change is not allowed. */
+/** What changing Shoots causes, pool by pool; exit code 1 where the change is not allowed. */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const options = ruleOptions(call);
   const { filename, old, new: changed } = call.flags;
   if (filename !== undefined && changed !== undefined) throw usage('-f and --new both name the new Shoot');
   if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
-  const objects = await readFiles(call, filename ?? [required(call, 'new')]);
-  const impact = await (old === undefined ? fromServer : fromFiles)(call, objects, options);
+  const [paths, name] = [filename ?? [required(call, 'new')], call.positionals[0]];
+  const objects = await readShootFiles(call, paths, name);
+  const earlier = old === undefined ? undefined : await readShootFiles(call, [old], name);
+  if (earlier === undefined && call.flags.cloudprofile !== undefined)
+    throw usage('--cloudprofile needs --old: the garden uses its own profiles');
+  const stored = earlier === undefined ? [] : ofKind(earlier, 'Shoot');
+  const isAdded = (manifest: FileObject): boolean => !stored.some((each) => maySame(each, manifest));
+  // Two files are compared whatever their Shoots are called. In folders, names decide.
+  const areFolders = old !== undefined && name === undefined && (await isFolder(old)) && (await isFolder(paths[0]!));
+  const shoots = severalShoots(call, objects, name, (manifest) => areFolders && isAdded(manifest));
+  const only = shoots === undefined ? chooseShoot(call, objects, name) : undefined;
+  const profiles = earlier && (await readProfiles(call, objects));
+  function impactOf(noting: Call, manifest: FileObject): ShootImpact | Promise<ShootImpact> {
+    if (earlier === undefined) return fromServer(noting, manifest, options);
+    const isNew = only === undefined && isAdded(manifest);
+    return fromFiles(noting, isNew ? undefined : earlierShoot(noting, earlier, manifest), manifest, profiles!, options);
+  }
+  const gone = stored.filter((each) => isInNamespace(call, each) && !(shoots ?? [only!]).some((manifest) => maySame(each, manifest)));
+  const removed = [...new Set(gone.map(titleOf))];
+  if (shoots !== undefined) return printAll(call, await forEachShoot(call, shoots, impactOf), removed);
+  if (areFolders && removed.length > 0) writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
+  const impact = await impactOf(call, only!);
   print(call, { data: impact, blocks: ({ isWide }) => blocksOf(impact, isWide) });
   return impact.allowed ? 0 : 1;
+}
+
+/** Manifests often leave the namespace to `kubectl -n`. */
+function maySame({ value: one }: FileObject, { value: other }: FileObject): boolean {
+  const [a, b] = [identityOf(one), identityOf(other)];
+  return a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '');
+}
+
+const isUntouched = ({ allowed, pools }: ShootImpact): boolean =>
+  allowed && pools.every((pool) => pool.fate === 'untouched' && reasonOf(pool, brief) === '');
+
+function printAll(call: Call, answers: readonly ShootAnswer<ShootImpact>[], removed: readonly string[]): number {
+  const titles = (holds: (impact: ShootImpact | undefined) => boolean): readonly string[] =>
+    answers.filter(({ answer }) => holds(answer)).map(({ title }) => title);
+  const [quiet, refused] = [titles((impact) => impact !== undefined && isUntouched(impact)), titles((impact) => impact?.allowed !== true)];
+  const drained = titles((impact) => impact?.pools.some(({ drains }) => drains) === true);
+  const line = (title: string, names: readonly string[]) => (names.length === 0 ? [] : `${title}: ${names.join(', ')}`);
+  const summary = [
+    line('No effect on the nodes of', quiet),
+    line('No longer in the files', removed),
+    line('Not allowed or not checked', refused),
+    line(
+      'Machines may be deleted in',
+      titles((impact) => impact?.pools.some(({ shrinks }) => shrinks !== undefined) === true),
+    ),
+    `Nodes are drained in ${drained.length} of ${answers.length} Shoots${drained.length === 0 ? '.' : `: ${drained.join(', ')}`}`,
+  ];
+  const shown = answers.filter(({ title }) => !quiet.includes(title));
+  print(call, {
+    data: {
+      allowed: refused.length === 0,
+      shoots: answers.map(({ data, answer, error }) => ({ ...data, allowed: false, ...answer, error })),
+      removed,
+    },
+    blocks: ({ isWide }) => [...shown.flatMap((each) => shootBlocks(each, (impact) => blocksOf(impact, isWide))), summary.flat()],
+  });
+  return refused.length === 0 ? 0 : 1;
 }
 
 const usage = (detail: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace impact', detail, help: 'use -f FILE to ask the garden, or --old FILE --new FILE' });
 
-async function fromFiles(call: Call, objects: readonly FileObject[], options: JudgeShootOptions): Promise<ShootImpact> {
-  const manifest = chooseShoot(call, objects, call.positionals[0]);
-  const old = typedWithWarning<Shoot>(call, earlierShoot(call, await readFiles(call, [required(call, 'old')]), manifest), 'Shoot');
+function fromFiles(
+  call: Call,
+  stored: FileObject | undefined,
+  manifest: FileObject,
+  profiles: Profiles,
+  options: JudgeShootOptions,
+): ShootImpact {
+  const old = stored && typedWithWarning<Shoot>(call, stored, 'Shoot');
   const shoot = typed<Shoot>(manifest, 'Shoot');
-  const cloudProfile = (await readProfiles(call, objects)).ofShoot(manifest.value);
+  const cloudProfile = profiles.ofShoot(manifest.value);
   const { impact, unresolved, old: completed } = reviewShoot({ old, shoot, cloudProfile }, options);
   const assumed = assumedVersions(old, versionsIn(completed));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
-  if (nameOf(old) !== nameOf(shoot)) writeLine(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
+  if (old === undefined) writeLine(call.stderr, 'note: no old Shoot has this name and namespace, so its creation is checked');
+  else if (nameOf(old) !== nameOf(shoot))
+    writeLine(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
   if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
   return impact();
 }
 
-async function fromServer(call: Call, objects: readonly FileObject[], options: JudgeShootOptions): Promise<ShootImpact> {
-  if (call.flags.cloudprofile !== undefined) throw usage('--cloudprofile needs --old: the garden uses its own profiles');
-  const file = chooseShoot(call, objects, call.positionals[0]);
+async function fromServer(call: Call, file: FileObject, options: JudgeShootOptions): Promise<ShootImpact> {
   const manifest = typed<Shoot>(file, 'Shoot');
   const name = manifest.metadata?.name;
   if (!name) throw new Problem('STRUCTURE', { where: file.where('metadata'), detail: 'the Shoot has no name', help: 'set metadata.name' });

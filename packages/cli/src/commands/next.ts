@@ -2,24 +2,57 @@ import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import { type MaintainedVersion, type MaintenanceUpdate, nextMaintenance } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { typedWithWarning } from '../files/kinds.js';
-import { readFiles } from '../files/read-objects.js';
+import type { FileObject } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
-import { readProfiles } from '../shoots/profiles.js';
+import { forEachShoot, readShootFiles, severalShoots, shootBlocks } from '../shoots/each-shoot.js';
+import { profileReference, readProfiles } from '../shoots/profiles.js';
 import { assumedVersions, chooseShoot } from '../shoots/shoot-files.js';
 import { nowOf } from '../run-options.js';
 
-interface Objects {
-  readonly shoot: Shoot;
-  readonly cloudProfile: CloudProfile;
+/** Which versions Gardener's maintenance will move Shoots to, and when. Exit code 1 if one of several cannot be read. */
+export async function execute(call: Call): Promise<number> {
+  formatOf(call);
+  const [given] = call.positionals;
+  // The name of a Shoot has no dot and no slash.
+  const isPath = call.flags.filename === undefined && (given === '-' || /[./\\]/.test(given ?? ''));
+  const [paths, name] = isPath ? [[given!], undefined] : [call.flags.filename, given];
+  if (paths === undefined) return printOne(call, await fromGarden(call, name));
+  const objects = await readShootFiles(call, paths, name);
+  const shoots = severalShoots(call, objects, name);
+  const only = shoots === undefined ? chooseShoot(call, objects, name) : undefined;
+  const profiles = await readProfiles(call, objects);
+  function fromFile(noting: Call, file: FileObject): Forecast {
+    const shoot = typedWithWarning<Shoot>(noting, file, 'Shoot');
+    const cloudProfile = profiles.ofShoot(shoot);
+    if (cloudProfile === undefined && only !== undefined) throw usage('--cloudprofile FILE is missing');
+    const detail = `its profile ${profileReference(shoot).name} was not found`;
+    if (cloudProfile === undefined)
+      throw new Problem('PROFILE_UNKNOWN', { where: file.where(), detail, help: 'add it with --cloudprofile' });
+    return forecastOf(noting, shoot, cloudProfile);
+  }
+  if (shoots === undefined) return printOne(call, fromFile(call, only!));
+  const answers = await forEachShoot(call, shoots, fromFile);
+  print(call, {
+    data: { shoots: answers.map(({ data, answer, error }) => ({ ...data, versions: answer?.versions, error })) },
+    blocks: () => answers.flatMap((each) => shootBlocks(each, blocksOf)),
+  });
+  return answers.some(({ error }) => error !== undefined) ? 1 : 0;
 }
 
-/** Which versions Gardener's maintenance will move a Shoot to, and when. */
-export async function execute(call: Call): Promise<void> {
-  formatOf(call);
-  const { shoot, cloudProfile } = await readObjects(call);
+interface Forecast {
+  readonly shoot: Shoot;
+  readonly versions: readonly MaintainedVersion[];
+}
+
+function printOne(call: Call, forecast: Forecast): number {
+  print(call, { data: { shoot: forecast.shoot.metadata?.name, versions: forecast.versions }, blocks: () => blocksOf(forecast) });
+  return 0;
+}
+
+function forecastOf(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forecast {
   if (!shoot.spec.maintenance?.timeWindow)
     writeLine(call.stderr, 'note: the Shoot has no maintenance window, so Gardener picks an hour of the day');
   const versions = nextMaintenance({ shoot, cloudProfile, now: nowOf(call) });
@@ -28,7 +61,7 @@ export async function execute(call: Call): Promise<void> {
     versions.map(({ version }) => version),
   );
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
-  print(call, { data: { shoot: shoot.metadata?.name, versions }, blocks: () => blocksOf(versions, shoot) });
+  return { shoot, versions };
 }
 
 const usage = (detail: string): Problem =>
@@ -38,23 +71,11 @@ const usage = (detail: string): Problem =>
     help: 'specify a Shoot in the garden cluster, or use -f FILE --cloudprofile FILE',
   });
 
-async function readObjects(call: Call): Promise<Objects> {
-  const [name] = call.positionals;
-  if (call.flags.filename !== undefined) return fromFiles(call, call.flags.filename, name);
+async function fromGarden(call: Call, name: string | undefined): Promise<Forecast> {
   if (name === undefined) throw usage('no Shoot specified');
-  // The name of a Shoot has no dot and no slash.
-  if (name === '-' || /[./\\]/.test(name)) return fromFiles(call, [name], undefined);
   const { shootFromGarden, profileFromGarden } = await import('../shoots/garden.js');
   const shoot = await shootFromGarden(call, name);
-  return { shoot, cloudProfile: (await readProfiles(call)).ofShoot(shoot) ?? (await profileFromGarden(call, shoot)) };
-}
-
-async function fromFiles(call: Call, paths: readonly string[], name: string | undefined): Promise<Objects> {
-  const objects = await readFiles(call, paths);
-  const shoot = typedWithWarning<Shoot>(call, chooseShoot(call, objects, name), 'Shoot');
-  const cloudProfile = (await readProfiles(call, objects)).ofShoot(shoot);
-  if (cloudProfile === undefined) throw usage('--cloudprofile FILE is missing');
-  return { shoot, cloudProfile };
+  return forecastOf(call, shoot, (await readProfiles(call)).ofShoot(shoot) ?? (await profileFromGarden(call, shoot)));
 }
 
 const reasons: Readonly<Record<MaintenanceUpdate['reason'], string>> = {
@@ -77,7 +98,8 @@ function when(window: MaintenanceUpdate['window'], { spec }: Shoot): string {
   return begin.slice(11) === end.slice(11) ? `within a day of ${from} ${zone}` : `${from} to ${end.slice(11, 16)} ${zone}`;
 }
 
-function blocksOf(versions: readonly MaintainedVersion[], shoot: Shoot): readonly Block[] {
+function blocksOf({ versions: all, shoot }: Forecast): readonly Block[] {
+  const [versions, open] = [all.filter(({ version }) => version !== ''), all.filter(({ version }) => version === '')];
   const rows = versions.map(({ pool = '(control plane)', image = 'kubernetes', version, next }) => [
     pool,
     image,
@@ -95,6 +117,10 @@ function blocksOf(versions: readonly MaintainedVersion[], shoot: Shoot): readonl
     ...section('Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:', [
       ...new Set(stuck),
     ]),
+    ...section(
+      'The files do not say which of these versions runs, and the CloudProfile has none that fits. Pass the stored Shoot, or run validate:',
+      open.map(({ pool, image = 'kubernetes' }) => `  ${pool === undefined ? 'control plane' : `pool ${pool}`}: ${image || 'its image'}`),
+    ),
     ...section('The server will refuse these updates until the cause is fixed:', [...new Set(refused)]),
   ];
 }

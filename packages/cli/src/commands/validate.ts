@@ -70,7 +70,9 @@ export async function execute(call: Call): Promise<number> {
     return line;
   });
   const isValid = lines.every(({ errors }) => errors.length === 0);
-  if (lines.some(({ object, errors }) => object.startsWith('shoot/') && errors.length === 0)) writeLine(call.stderr, limits);
+  for (const [kind, unchecked] of limits)
+    if (lines.some(({ object, errors }) => kind.test(object) && errors.length === 0))
+      writeLine(call.stderr, `note: not checked: ${unchecked}`);
   before.noteUnmatched();
   print(call, {
     data: { valid: isValid, objects: lines },
@@ -103,8 +105,16 @@ function lineOf(call: Call, object: FileObject, { errors, depth, note, warnings 
   };
 }
 
-const limits =
-  "note: not checked: a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server";
+const limits = [
+  [
+    /^shoot\//,
+    "a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server",
+  ],
+  [
+    /^(namespaced)?cloudprofile\//,
+    'anything in a profile but its Kubernetes and image versions, whether Shoots still use a version, and feature gates; run kubectl apply --dry-run=server to check these',
+  ],
+] as const;
 
 /** Gardener accepts these mistakes, so they are warnings here. Its OS extension adds the update command later. */
 function warnAboutNodeConfig(call: Call, object: FileObject): void {

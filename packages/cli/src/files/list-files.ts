@@ -26,6 +26,8 @@ export const unreadable = (path: string, { code }: NodeJS.ErrnoException): Probl
 
 const statOf = (path: string) => stat(path).catch(() => undefined);
 
+export const isFolder = async (path: string): Promise<boolean> => (await statOf(path))?.isDirectory() === true;
+
 /**
  * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a folder, `-` or several of these with
  * commas between them.
@@ -41,7 +43,7 @@ export async function listFiles(source: Source, values: readonly string[], skip?
   };
   for (const path of (await Promise.all(values.map(pathsIn))).flat()) {
     if (path === '-') files.set(files.size, { path, name: 'stdin', isFound: false });
-    else if ((await statOf(path))?.isDirectory()) for (const found of await filesIn(source, path, skip)) await add(found, true);
+    else if (await isFolder(path)) for (const found of await filesIn(source, path, skip)) await add(found, true);
     else await add(path, false);
   }
   return [...files.values()];
@@ -64,10 +66,10 @@ async function filesIn({ flags, stderr }: Source, top: string, skip?: () => void
     });
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = join(folder, entry.name);
-      const isFolder = entry.isDirectory() || (entry.isSymbolicLink() && (await statOf(path))?.isDirectory() === true);
+      const leadsToFolder = entry.isDirectory() || (entry.isSymbolicLink() && (await isFolder(path)));
       if (entry.isDirectory() && flags?.recursive) await walk(path);
-      else if (isFolder && !entry.name.startsWith('.')) skipped.push(path);
-      else if (!isFolder && /\.(ya?ml|json)$/i.test(entry.name)) files.push(path);
+      else if (leadsToFolder && !entry.name.startsWith('.')) skipped.push(path);
+      else if (!leadsToFolder && /\.(ya?ml|json)$/i.test(entry.name)) files.push(path);
     }
   };
   await walk(top);

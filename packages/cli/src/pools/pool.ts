@@ -1,5 +1,5 @@
 // What the commands know of a pool. Each file in kinds/ implements it for one kind, and only the loading asks which.
-import type { InPlacePool, MachineDeployment, Node, Result } from '@gardener-inplace/api';
+import type { Node, ObjectMeta, Result } from '@gardener-inplace/api';
 import type {
   ConductorSnapshot,
   Decision,
@@ -104,7 +104,7 @@ export interface PoolPlan {
   readonly nodes: readonly NodeReport[];
 }
 
-/** The objects whose `spec.paused` pauses a pool, in the order of the writes. */
+/** The objects that pause a pool, in the order of the writes: a Lease by an annotation, and the others by `spec.paused`. */
 export interface Pause extends Pick<Write, 'store' | 'resource'> {
-  readonly objects: readonly (MachineDeployment | InPlacePool)[];
+  readonly objects: readonly { readonly metadata?: ObjectMeta; readonly spec?: object }[];
 }

@@ -7,11 +7,9 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, identityOf, keyOf, stringAt } from '../validation/identity.js';
 
-const namesOf = (shoots: readonly FileObject[]): string =>
-  shoots
-    .slice(0, 20)
-    .map(({ value }) => [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/'))
-    .join(', ');
+export const titleOf = ({ value }: FileObject): string => [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/');
+
+const namesOf = (shoots: readonly FileObject[]): string => shoots.slice(0, 20).map(titleOf).join(', ');
 
 /**
  * The Shoot of that name, or the only one.

@@ -1,3 +1,4 @@
+import { marks, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
@@ -15,7 +16,8 @@ export async function setPaused(call: Call, cluster: Cluster, pause: Pause, paus
   const dryRun = dryRunOf(call);
   let isChanged = false;
   for (const object of pause.objects) {
-    const changes = dryRun === 'client' ? isPaused(object) !== paused : await write(cluster, pause, object, paused, dryRun === 'server');
+    const changes =
+      dryRun === 'client' ? isPaused(object, pause) !== paused : await write(cluster, pause, object, paused, dryRun === 'server');
     isChanged ||= changes;
     const verb = changes ? `${paused ? 'paused' : 'resumed'}${dryRunSuffix(dryRun)}` : 'unchanged';
     writeLine(call.stdout, `${pause.resource.kind.toLowerCase()}/${object.metadata?.name ?? ''} ${verb}`);
@@ -23,15 +25,19 @@ export async function setPaused(call: Call, cluster: Cluster, pause: Pause, paus
   return isChanged;
 }
 
-const isPaused = ({ spec }: Pausable): boolean => spec.paused === true;
+const isPaused = ({ metadata, spec = {} }: Pausable, { resource }: Pause): boolean =>
+  resource === resources.leases ? metadata?.annotations?.[marks.paused] === 'true' : 'paused' in spec && spec.paused === true;
 
-async function write(cluster: Cluster, { store, resource }: Pause, first: Pausable, paused: boolean, dryRun: boolean): Promise<boolean> {
-  const client = cluster[store];
+async function write(cluster: Cluster, pause: Pause, first: Pausable, paused: boolean, dryRun: boolean): Promise<boolean> {
+  const [client, { resource }] = [cluster[pause.store], pause];
   const reference = { namespace: first.metadata?.namespace, name: first.metadata?.name ?? '' };
   for (let attempt = 1, object = first; ; attempt += 1) {
-    if (isPaused(object) === paused) return false;
+    if (isPaused(object, pause) === paused) return false;
     const { uid, resourceVersion } = object.metadata ?? {};
-    const body = { metadata: { uid, resourceVersion }, spec: { paused: paused || null } };
+    const body =
+      resource === resources.leases
+        ? { metadata: { uid, annotations: { [marks.paused]: paused ? 'true' : null } } }
+        : { metadata: { uid, resourceVersion }, spec: { paused: paused || null } };
     try {
       await client.patch(resource, reference, { type: 'merge', body }, { ...cluster.options, dryRun });
       return true;

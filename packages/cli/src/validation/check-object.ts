@@ -45,7 +45,7 @@ type Check = (request: Request) => readonly FieldError[] | undefined;
 
 /** Rules by kind; undefined where what they need is not given. Each kind's objects have its structure by then. */
 const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
-  CloudProfile: ({ object, options }) => validateCloudProfile(object as CloudProfile, options),
+  CloudProfile: ({ object, old, options }) => validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
   NamespacedCloudProfile: ({ object, old, profile, options }) =>
     profile &&
     validateNamespacedCloudProfile(

@@ -49,10 +49,98 @@ describe('impact', () => {
     ]);
   });
 
-  it('asks which of several Shoots is meant', async () => {
-    const files = ['--old', [shoot(), other], '--new', [shoot(minor), other]];
-    expect((await withFiles('impact', ...files)).stderr).toContain('several Shoots; the files contain garden-dev/shop, garden-dev/blog');
-    expect((await withFiles('impact', 'shop', ...files)).stdout).toContain('kubernetesMinor');
+  it('answers for the one of several Shoots that is named', async () => {
+    expect((await withFiles('impact', 'shop', '--old', [shoot(), other], '--new', [shoot(minor), other])).stdout).toMatch(
+      /^NAME[^]*kubernetesMinor/,
+    );
+  });
+});
+
+describe('several Shoots', () => {
+  const named = (name: string, object: object = shoot()) => ({ ...object, metadata: { name, namespace: 'garden-dev' } });
+  const broken = named('broken', { ...shoot(), spec: 7 });
+  const change = (...more: readonly object[]) => [
+    '--old',
+    [shoot(), other, named('gone')],
+    '--new',
+    [shoot(minor), other, ...more],
+    '--cloudprofile',
+    [profile()],
+  ];
+
+  it('impact says what a change drains, leaves alone and removes', async () => {
+    const { code, stdout } = await withFiles('impact', ...change());
+    expect([code, ...stdout.trimEnd().split('\n').slice(-3)]).toEqual([
+      0,
+      'No effect on the nodes of: garden-dev/blog',
+      'No longer in the files: garden-dev/gone',
+      'Nodes are drained in 1 of 2 Shoots: garden-dev/shop',
+    ]);
+    expect(stdout).toMatch(/^shoot garden-dev\/shop \(.*\):\n[^]*kubernetesMinor/);
+  });
+
+  it('impact judges a new one as a creation, and goes on after one that it cannot read', async () => {
+    const { code, stdout, stderr } = await withFiles('impact', ...change(broken, named('new')), '-o', 'json');
+    expect([code, stderr]).toEqual([1, expect.stringContaining('note: shoot garden-dev/new: no old Shoot has this name')]);
+    expect(JSON.parse(stdout)).toMatchObject({
+      allowed: false,
+      removed: ['garden-dev/gone'],
+      shoots: [
+        { shoot: 'shop', allowed: true },
+        { shoot: 'blog' },
+        { allowed: false, error: { code: 'STRUCTURE' } },
+        { pools: [{ fate: 'added' }] },
+      ],
+    });
+  });
+
+  it.each([
+    ['a removed Shoot beside the only one', [shoot(), other], [shoot()], /^warning: no longer in the files: garden-dev\/blog$[^]*^NAME/m],
+    ['two folders with one Shoot each', [shoot()], [other], /No longer in the files: garden-dev\/shop\nNodes are drained in 0 of 1/],
+    ['deleted machines', [shoot(), other], [shoot({}, { minimum: 1, maximum: 1 }), other], /Machines may be deleted in: garden-dev\/shop/],
+  ])('impact names %s', async (_, old, changed, said) => {
+    const { code, stdout, stderr } = await withFiles('impact', '--old', { folder: old }, '--new', { folder: changed });
+    expect([code, stderr + stdout]).toEqual([0, expect.stringMatching(said)]);
+  });
+
+  it.each(['shoot', undefined])('a Shoot of the kind %s is not skipped, whereas a file of another tool is', async (kind) => {
+    const answers = [
+      await withFiles('impact', ...change({ ...named('slip'), kind })),
+      await withFiles('impact', '--old', [other, { ...shoot(), kind }], '--new', [shoot(minor), other]),
+      await withFiles('next', '-f', [other, { ...shoot(), kind }], '--cloudprofile', [profile()]),
+      await withFiles('impact', ...change({ resources: ['shop.yaml'] })),
+    ];
+    const refused = { code: 1, stderr: expect.stringContaining('STRUCTURE') };
+    expect(answers).toMatchObject([refused, refused, refused, { code: 0 }]);
+  });
+
+  it('impact does not take old files without a Shoot for a change that drains nothing', async () => {
+    expect(await withFiles('impact', '--old', [secret], '--new', [shoot(), other])).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('WRONG_KIND'),
+    });
+  });
+
+  it.each([
+    [[], 0],
+    [[broken], 1],
+  ])('next answers for each', async (more, code) => {
+    const answer = await withFiles('next', '-f', [shoot(), other, ...more], '--cloudprofile', [profile()]);
+    expect([answer.code, answer.stdout.match(/^POOL/gm)?.length]).toEqual([code, 2]);
+  });
+});
+
+describe('an image that the profile cannot complete', () => {
+  const open = shoot({}, { machine: { type: 'large', image: { name: 'other' } } });
+
+  it('is named by next, and has no blank version', async () => {
+    const { stdout } = await withFiles('next', '-f', [open], '--cloudprofile', [profile()]);
+    expect([/^a +other/m.test(stdout), stdout]).toEqual([false, expect.stringContaining('pool a: other')]);
+  });
+
+  it('gets no empty list to choose from', async () => {
+    const empty = { ...profile(), spec: { ...profile().spec, machineImages: [] } };
+    expect((await withFiles('validate', [open], '--cloudprofile', [empty])).stdout).toContain('lists no images');
   });
 });
 

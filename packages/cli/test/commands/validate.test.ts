@@ -12,7 +12,7 @@ describe('validate', () => {
     expect(await withFixtures(['validate', '-f', 'shoot.yaml', '-f', 'cloudprofile.yaml', '--cloudprofile', 'cloudprofile.yaml'])).toEqual({
       code: 0,
       stdout: lines('shoot/demo valid', 'cloudprofile/metal valid'),
-      stderr: limits,
+      stderr: expect.stringMatching(/^note: not checked: .*networking.*\nnote: not checked: anything in a profile but .*\n$/),
     });
   });
 
@@ -95,7 +95,7 @@ describe('validate', () => {
 
   it('says when the old file has an object that the new one lacks', async () => {
     const { stderr } = await withFixtures(['validate', '-f', 'cloudprofile.yaml', '--old', 'shoot.yaml']);
-    expect(stderr).toBe('note: shoot.yaml:1: shoot/demo: no file has the new object\n');
+    expect(stderr).toContain('note: shoot.yaml:1: shoot/demo: no file has the new object\n');
   });
 
   it('needs a file', async () => {

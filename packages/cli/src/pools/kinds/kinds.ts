@@ -1,5 +1,5 @@
 // The one place that sorts objects into kinds of pool.
-import { type InPlacePool, marks } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type NamedPool, type NodePool, nodePools, poolSnapshots, readNodesLease } from '@gardener-inplace/state-machine';
 import type { ClusterObjects, LoadedPools } from '../find-pool.js';
@@ -28,6 +28,7 @@ export function poolsByKind(objects: ClusterObjects, hasMachines = objects.deplo
     .map((lease) => ({
       namespace: lease.metadata?.namespace ?? '',
       name: lease.metadata?.name ?? '',
+      lease: { metadata: lease.metadata as ObjectMeta },
       read: readNodesLease(lease, objects.nodes),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));

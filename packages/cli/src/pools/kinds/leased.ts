@@ -1,5 +1,5 @@
 // A pool that a program of the user's rolls with `runNodeRollout`. Its Lease describes it.
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import {
   decodeNode,
@@ -9,33 +9,30 @@ import {
   planNodes,
   type PoolPolicy,
   rolloutHistory,
+  setAsideWrite,
 } from '@gardener-inplace/state-machine';
 import { adviceWith } from '../../output/advice.js';
 import { reportOfPlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';
 import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
-import type { Doubt, Pool, PoolFigures } from '../pool.js';
+import type { Doubt, Pause, Pool, PoolFigures } from '../pool.js';
 import { emptyPool } from './nodes-alone.js';
-
-const setAsideHelp = "return it from the option setAside of the pool's program";
 
 const advice = adviceWith({
   record: (help) => `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}`,
-  'give-up': (node) => `set ${node} aside as gone, with the option setAside of the pool's program`,
-  accept: (node) => `set ${node} aside as accepted, with the option setAside of the pool's program`,
-  'undo-set-aside': (node) => `remove ${node} from the option setAside of the pool's program`,
 });
 
 export interface LeasedSource extends LeasedPool {
   readonly namespace: string;
   readonly name: string;
+  readonly lease: Pause['objects'][number];
 }
 
 export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
-  const { namespace, name, target, record, setAside, options } = source;
+  const { namespace, name, target, record, setAside, steering, options, lease } = source;
   const { pods = [], budgets = [], volumes, replicas, shootInfo, resourceSlices } = objects;
   const nodes = source.nodes as readonly Node[];
-  const stored = { target, record, setAside };
+  const stored = { target, record, setAside, steering };
   const snapshot = { nodes, otherNodes: objects.nodes, pods, budgets, volumes, replicas, shootInfo, resourceSlices, ...stored };
   const planWith = (policy: PoolPolicy, now: string) => planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
   // What the nodes alone show is read as in a pool of Gardener's.
@@ -44,8 +41,8 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.pool]: name } },
   }));
   const [alone = emptyPool(name)] = nodePools({ nodes: labelled });
-  const refuse = (what: string, help: string): never => {
-    throw new Problem('NOT_SUPPORTED', { where: `pool ${name}`, detail: `a pool under runNodeRollout ${what}`, help });
+  const refuse = (what = 'reads no decisions from its Lease', help = 'upgrade its libraries, or hold its nodes'): never => {
+    throw new Problem('NOT_SUPPORTED', { where: `pool ${name}`, detail: `the pool's program ${what}`, help });
   };
 
   function report(policy: PoolPolicy, now: string): PoolFigures {
@@ -77,11 +74,12 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     },
     forecast: (_, given) => forecastPool({ ...snapshot, policy: source.policy, options }, given),
     plan: (_, policy, now) => planWith(policy, now),
-    pause: () => refuse('cannot be paused', 'run kubectl inplace hold for its nodes, or stop its program'),
-    setAside: (node, _, { now }) =>
-      planWith({}, now).nodes.some((each) => each.node === node)
-        ? refuse(`cannot have ${node} set aside from outside`, setAsideHelp)
-        : { ok: false, error: { code: 'NODE_UNKNOWN', value: node, detail: 'the pool has no such node' } },
+    pause: () => (steering === undefined ? refuse() : { store: 'target', resource: resources.leases, objects: [lease] }),
+    setAside(node, decision, { now }) {
+      const result = setAsideWrite(source, node, decision, { lease, now });
+      if (setAside !== undefined && Object.hasOwn(setAside, node)) refuse(`sets ${node} aside itself`, 'change its option setAside');
+      return steering === undefined && result.ok ? refuse() : result;
+    },
   };
   return pool;
 }
