@@ -537,6 +537,9 @@ importers:
       '@gardener-inplace-tools/cluster':
         specifier: workspace:^
         version: link:../../cluster
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../../packages/test-cluster
       '@types/markdown-it':
         specifier: ^14.1.2
         version: 14.2.0

@@ -2,9 +2,9 @@ import { posix } from 'node:path';
 import { type Block, isManual, isReadme, type Page } from './page.js';
 
 const width = 120;
-const readmeLines = { least: 20, most: 60 };
+const readmeLines = { least: 20, ofPackage: 60, ofRoot: 110 };
 const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
-const attributeNames = ['file', 'exit', 'until', 'covered-by'];
+const attributeNames = ['file', 'exit', 'until', 'covered-by', 'lines'];
 
 type Exists = (path: string) => boolean;
 type Read = (path: string) => string;
@@ -29,7 +29,7 @@ const widthProblem = (what: string, actual: number): string | undefined =>
   actual > width ? `the ${what} is ${actual} characters wide; the limit is ${width}` : undefined;
 
 function lengthProblem({ path, lines: { length } }: Page): string | undefined {
-  const { least, most } = readmeLines;
+  const [least, most] = [readmeLines.least, path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage];
   return isReadme(path) && (length < least || length > most) ? `a README has ${least} to ${most} lines, not ${length}` : undefined;
 }
 
@@ -52,6 +52,8 @@ function coverageProblem(code: string, path: string, covering: string): string |
 function blockProblem({ language, attributes, code }: Block, exists: Exists, read: Read): string | undefined {
   const unknown = Object.keys(attributes).find((name) => !attributeNames.includes(name));
   if (unknown !== undefined) return `unknown attribute ${unknown}; use ${attributeNames.join(', ')}`;
+  const { length } = code.trimEnd().split('\n');
+  if (length > Number(attributes['lines'] ?? Infinity)) return `the block has ${length} lines, more than its ${attributes['lines']}`;
   const coveredBy = attributes['covered-by'];
   if (coveredBy !== undefined)
     return coveredBy !== '' && exists(coveredBy) ? coverageProblem(code, coveredBy, read(coveredBy)) : `${coveredBy} does not exist`;

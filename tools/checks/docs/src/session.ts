@@ -3,7 +3,9 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Playground, startPlayground } from '@gardener-inplace-examples/playground';
 import { startControlPlane } from '@gardener-inplace-tools/cluster/control-plane';
+import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { isRunnable, runBlock } from './blocks.js';
+import { keepBusy, nodes } from './busy-cluster.js';
 import { npmScript } from './npm.js';
 import { isReadme, type Page } from './page.js';
 import { promtoolFolder } from './promtool.js';
@@ -28,7 +30,7 @@ export const needsBinaries = ({ cluster, blocks }: Page): boolean =>
 /** Runs the blocks of a page in order, in a folder and a cluster of its own. Resolves with the failures. */
 export async function runPage(page: Page, workspace: Workspace): Promise<string[]> {
   const folder = createFolder(page, workspace);
-  const shell = createShell(folder, environment(folder, workspace), workspace.signal);
+  const shell = createShell(folder, environment(page, folder, workspace), workspace.signal);
   const cluster = page.cluster === undefined ? undefined : await startCluster(page.cluster);
   try {
     writeFileSync(join(folder, '.kubeconfig'), cluster?.kubeconfig ?? '', { mode: 0o600 });
@@ -66,7 +68,7 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
 }
 
 /** Only PATH is inherited, so that no page can find the developer's own cluster. */
-const environment = (folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
+const environment = ({ blocks }: Page, folder: string, { root, scratch }: Workspace): NodeJS.ProcessEnv => ({
   PATH: [
     join(folder, '.bin'),
     join(folder, '.global/bin'),
@@ -77,15 +79,32 @@ const environment = (folder: string, { root, scratch }: Workspace): NodeJS.Proce
   HOME: folder,
   TMPDIR: folder,
   KUBECONFIG: join(folder, '.kubeconfig'),
-  NODE_OPTIONS: `--import=${pathToFileURL(join(root, 'scripts/loopback-only.mjs')).href}`,
+  NODE_OPTIONS: [
+    pathToFileURL(join(root, 'scripts/loopback-only.mjs')),
+    ...(blocks.some(({ code }) => code.includes('startTestCluster')) ? [new URL('busy-hook.js', import.meta.url)] : []),
+  ]
+    .map(({ href }) => `--import=${href}`)
+    .join(' '),
   npm_config_prefix: join(folder, '.global'),
   REPO: root,
   DOCS_STORE: join(scratch, 'store'),
 });
 
-async function startCluster(name: string): Promise<Playground> {
+async function startPlainCluster() {
+  const cluster = keepBusy(await startTestCluster());
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+  for (const name of ['metal-1', 'metal-2']) cluster.store.put(nodes, { metadata: { name, labels: { pool: 'metal' } }, status });
+  return { kubeconfig: cluster.kubeconfig(), stop: cluster.stop };
+}
+
+async function startCluster(name: string): Promise<Pick<Playground, 'kubeconfig' | 'stop'>> {
+  if (name === 'plain') return startPlainCluster();
   const [nodesOnly, noController] = [name === 'demo nodes-only', name === 'demo no-controller'];
-  if (name === 'demo' || nodesOnly || noController) return startPlayground({ nodesOnly, noController });
+  if (name === 'demo' || nodesOnly || noController) {
+    const { kubeconfig, cluster, stop } = await startPlayground({ nodesOnly, noController });
+    const busy = keepBusy(cluster);
+    return { kubeconfig, stop: () => stop().then(busy.stop) };
+  }
   if (name !== 'real') throw new Error(`unknown cluster "${name}"; see docs/maintainers/documentation.md`);
   const controlPlane = await startControlPlane();
   return { kubeconfig: controlPlane.kubeconfig(), stop: () => controlPlane.stop() };

@@ -40,3 +40,7 @@ it.each([
 it('holds READMEs to 20 to 60 lines', () => {
   expect([19, 20, 60, 61].map((lines) => problemsOf('x\n'.repeat(lines), 'packages/api/README.md').length)).toEqual([1, 0, 0, 1]);
 });
+
+it('holds a sample to the lines that it promises', () => {
+  expect([2, 3].map((lines) => problemsOf(`\`\`\`js lines=2\n${'go();\n'.repeat(lines)}\`\`\`\n`).length)).toEqual([0, 1]);
+});

@@ -1,0 +1,33 @@
+// A sample that works only in a quiet cluster is wrong. So the test clusters of the manual are as busy as real ones.
+import type { TestCluster } from '@gardener-inplace/test-cluster';
+
+export const nodes = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false } as const;
+
+const heartbeatMilliseconds = 500;
+const lagMilliseconds = 300;
+
+interface Reporting {
+  readonly status?: { readonly conditions?: readonly object[] };
+}
+
+/** Kubelets post their status all the time, and just before every second write to their Node, which then conflicts. New watches lag. */
+export function keepBusy(cluster: TestCluster): TestCluster {
+  const { store } = cluster;
+  let beats = 0;
+  function beat(name: string): void {
+    const node = store.get(nodes, { name });
+    const { status } = (node ?? {}) as Reporting;
+    const lastHeartbeatTime = new Date(Date.UTC(2026, 0) + (beats += 1) * 1000).toISOString();
+    const conditions = status?.conditions?.map((each) => ({ ...each, lastHeartbeatTime }));
+    if (node !== undefined && conditions !== undefined) store.put(nodes, { ...node, status: { ...status, conditions } });
+  }
+  const timer = setInterval(() => store.list(nodes).forEach(({ metadata }) => beat(metadata?.name ?? '')), heartbeatMilliseconds).unref();
+  const lastHit = new Map<string, boolean>();
+  cluster.onRequest(({ verb, resource, name = '' }) => {
+    if (resource !== 'nodes' || (verb !== 'patch' && verb !== 'update')) return;
+    lastHit.set(name, lastHit.get(name) !== true);
+    if (lastHit.get(name) === true) beat(name);
+  });
+  cluster.faults.add({ effect: { type: 'lag', milliseconds: lagMilliseconds } });
+  return { ...cluster, stop: () => (clearInterval(timer), cluster.stop()) };
+}
