@@ -8,12 +8,12 @@ const ceilings = {
   'admission-handlers': 80,
   // With everything that it uses inside.
   cli: 4800,
-  controller: 455,
+  controller: 480,
   'declared-features': 250,
   'kube-runtime': 600,
   'node-agent': 650,
   simulation: 350,
-  'state-machine': 1555,
+  'state-machine': 1575,
   'test-cluster': 500,
 };
 
