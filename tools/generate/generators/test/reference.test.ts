@@ -187,7 +187,7 @@ describe('the generator', () => {
       '## Building blocks',
       '- `heat(degrees): boolean`: Prefer [`bakeLoaf`](#bakeloaf).',
       '## Types',
-      '- `BakeOptions`: How to bake. Fields as in [`knead`](#knead).',
+      '- `BakeOptions`: How to bake.',
       '## bakery/narrow',
       'The root entry also exports them all.',
       '- `slice(count): string[]`: Cuts bread.',

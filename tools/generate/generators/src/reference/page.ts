@@ -79,12 +79,12 @@ function mainEntry(main: Export, page: Page): string[] {
   );
 }
 
-/** Options and policies have their fields, because callers have to write them. */
+const firstSentence = (text: string): string => /^.*?[.?](?= [A-Z`])/.exec(text)?.[0] ?? text;
+
+/** The rest of a comment, and the fields of a type, are for the editor. */
 function listEntry(each: Export, page: Page): string[] {
   if (isForeign(each, page)) return item(`\`${each.name}\`: ${pointer(each, page)}`);
-  const isWritten = each.kind === 'type' && !each.isDeprecated && /(Options|Policy)$/.test(each.name);
-  const fields = isWritten ? each.shapes().flatMap((shape) => shape.fields) : [];
-  return withFields(entryText(usageOf(each), each.text, page), fields, each.name, 0, page);
+  return item(entryText(usageOf(each), each.isDeprecated ? each.text : firstSentence(each.text), page));
 }
 
 const withNested = (fields: readonly Field[]): Field[] => fields.flatMap((field) => [field, ...withNested(field.fields)]);
