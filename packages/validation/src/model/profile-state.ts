@@ -2,7 +2,7 @@ import type { CloudProfile, NamespacedCloudProfile } from '@gardener-inplace/api
 import { type ImageCatalog, type ImageVersion, type KubernetesEntry, readImageCatalog } from './cloud-profile.js';
 import { type InputProblems, memberAt, type Settings, settingsOf, type ValidationOptions } from './input.js';
 import { type Capabilities, capabilitiesIn } from './machine-types.js';
-import { mergeCloudProfile } from './profile-overrides.js';
+import { definingFieldsOf, mergeCloudProfile } from './profile-overrides.js';
 import { semanticallyEqual } from './semantic-equality.js';
 import type { Expirable } from './versions.js';
 
@@ -75,6 +75,11 @@ export const withoutLifeCycle = ({ entry: { expirationDate: _date, lifecycle: _s
 const saysMore = (version: ImageVersion): boolean =>
   Object.entries(withoutLifeCycle(version)).some(([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined));
 
+/** Not an override of the parent's. A version stays the project's if the parent has got it since. */
+export const isDefinedHere = ({ image, version, entry }: ImageVersion, { parent, old }: Pick<VersionLists, 'parent' | 'old'>): boolean =>
+  parent?.find(image, version) === undefined ||
+  [entry, old?.find(image, version)?.entry].every((each) => definingFieldsOf(each).length > 0);
+
 const byVersion = (entries: readonly KubernetesEntry[]) => new Map(entries.map((entry) => [entry.version, entry]));
 
 /** Context for rules about a NamespacedCloudProfile of any shape. */
@@ -108,7 +113,7 @@ export function namespacedProfileState(
   return {
     ...{ settings, own, parent, old: isUpdate ? old : undefined, offered: readImageCatalog(merged, settings) },
     ...{ capabilities: capabilitiesIn(request.parent), isMigration: false, isWhole: false },
-    versions: versions.filter(({ image, version }) => !parent.find(image, version)),
+    versions: versions.filter((each) => isDefinedHere(each, { parent, old })),
     isUpdate,
     kubernetes: (inherited.size === 0 ? [] : kubernetes).map((each) => ({
       version: each,

@@ -1,8 +1,7 @@
 // What an image version says that it runs, and runs on.
 import { type ImageVersion, runtimeTypesOf } from '../model/cloud-profile.js';
 import { entriesOf, memberAt, membersOf, textOf, textsOf } from '../model/input.js';
-import { definingFieldsOf } from '../model/profile-overrides.js';
-import type { VersionLists } from '../model/profile-state.js';
+import { isDefinedHere, type VersionLists } from '../model/profile-state.js';
 import { isConstraint } from '../model/versions.js';
 import { duplicate, forbidden, invalid, notSupported, required, type Rule } from '../rule.js';
 import { type Findings, isLabelValue, repeated } from './field-checks.js';
@@ -14,11 +13,6 @@ const outside = (values: readonly string[], supported: readonly string[], at: (i
   values.flatMap((value, index) =>
     supported.includes(value) ? [] : notSupported(at(index), value, { problem: 'unknown', value, supported }),
   );
-
-/** Not an override of the parent's. A version stays the project's if the parent has got it since. */
-const isDefinedHere = ({ image, version, entry }: ImageVersion, { parent, old }: VersionLists): boolean =>
-  parent?.find(image, version) === undefined ||
-  [entry, old?.find(image, version)?.entry].every((each) => definingFieldsOf(each).length > 0);
 
 function runtimeFindings({ path, entry, kubeletVersionConstraint: constraint }: ImageVersion): Findings {
   const [cris, at] = [entriesOf(memberAt(entry, 'cri')), path.child('cri')];

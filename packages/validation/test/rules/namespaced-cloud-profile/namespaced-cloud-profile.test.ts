@@ -79,8 +79,10 @@ describe('versions the parent does not have are judged as in a CloudProfile', ()
 
 describe('V-NCP-04: a version made here before the parent got it stays as it is', () => {
   const own = { version: '1.0.0', cri, architectures: ['amd64'], inPlaceUpdates: { supported: true } };
+  const unreadable = { ...own, inPlaceUpdates: { supported: true, minVersionForUpdate: '-1' } };
   it.each([
     ['the same', own, own, []],
+    ['the same unreadable minimum', unreadable, unreadable, [`V-CP-01 Invalid ${at}.minVersionForInPlaceUpdate`]],
     ['another expiration date', { ...own, ...future }, { ...own, ...past }, []],
     ['another in-place section', { ...own, inPlaceUpdates: { supported: false } }, own, [`V-NCP-04 Forbidden ${at}`]],
     ['a field gone', { version: '1.0.0', cri, architectures: ['amd64'] }, own, [`V-NCP-04 Forbidden ${at}`]],
