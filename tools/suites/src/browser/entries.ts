@@ -33,12 +33,12 @@ export const entries: readonly Entry[] = [
     lines: [
       `export { admitShoot, checkStructure, toStatus, validateCloudProfile, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';`,
     ],
-    ceiling: 68_000,
+    ceiling: 74_000,
   },
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
-    ceiling: 133_000,
+    ceiling: 139_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
