@@ -476,6 +476,10 @@ spec:
                       maxProperties: 5
                       description: "Maximum number of the pool's nodes that are away at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies. Default: no limit."
                       type: object
+                      additionalProperties:
+                        minimum: 1
+                        maximum: 9007199254740991
+                        type: integer
                     failureBudget:
                       minimum: 0
                       maximum: 9007199254740991

@@ -52,7 +52,7 @@ const longestString = 5000;
 const localKeys = ['command', 'secretDirectory'];
 
 function convert(schema: Schema): Schema {
-  const { title: _, deprecated: __, type = 'string', pattern, items, properties, additionalProperties: ___, ...rest } = schema;
+  const { title: _, deprecated: __, type = 'string', pattern, items, properties, additionalProperties: values, ...rest } = schema;
   const types = [type].flat();
   return {
     ...rest,
@@ -61,6 +61,8 @@ function convert(schema: Schema): Schema {
     ...(typeof pattern === 'string' && { pattern: forGo(pattern) }),
     ...(items && { items: convert(items) }),
     ...(properties && { properties: mapValues(properties, convert) }),
+    // Without this, an API server empties a map.
+    ...(typeof values === 'object' && { additionalProperties: convert(values) }),
   };
 }
 

@@ -17,6 +17,7 @@ const complete = {
   after: ['control-plane'],
   policy: {
     maxUnavailable: '25%',
+    maxUnavailablePer: { 'example.com/rack': 1 },
     canary: 1,
     soak: '2d',
     pauseBetweenWaves: 0,
@@ -55,6 +56,7 @@ const malformed: readonly (readonly [refusal: string, spec: object, name?: strin
   ['has an unknown key', { policy: { canary: 1, soack: '1h' } }],
   ['spec.policy.canary', { policy: { canary: '1' } }],
   ['spec.policy.maxUnavailable', { policy: { maxUnavailable: 'half' } }],
+  ['spec.policy.maxUnavailablePer', { policy: { maxUnavailablePer: { rack: 'one' } } }],
   ['spec.policy.order: Unsupported', { policy: { order: 'random' } }],
   ['spec.policy.window', { policy: { window: 22 } }],
   ['spec.policy.drainDespiteImpossibleBudgets', { policy: { drainDespiteImpossibleBudgets: 'yes' } }],
