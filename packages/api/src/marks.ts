@@ -131,6 +131,8 @@ export const marks = {
   staging: 'inplace.gardener.cloud/staging',
   /** A rollout asks the agent to stage a config at once, including its operating system. JSON with the rollout's owner. */
   stagingRequest: 'inplace.gardener.cloud/staging-request',
+  /** Beside `selected`, on a node with several manual InPlacePools: the one that is meant. Without it, any may take the node. */
+  selectedFor: 'inplace.gardener.cloud/selected-for',
   /** Set by a person. `always`: the agent stages the operating system without a request. `never`: it stages nothing. */
   stagingMode: 'inplace.gardener.cloud/staging-mode',
   /** The last answer of an InPlacePool's `upToDate`, as JSON. */

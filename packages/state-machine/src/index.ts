@@ -132,6 +132,7 @@ export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './pub
 export { planRollout } from './drivers/machines/forecast.js';
 export { type Assignment, assignmentOf } from './drivers/nodes/assignment.js';
 export { type HostReport, hostReportOf } from './node/host-report.js';
+export { poolView } from './node/pool-notes.js';
 export { planInPlacePool } from './drivers/nodes/plan-pool.js';
 export { planOrphanedNodes } from './drivers/nodes/orphans.js';
 export { describeNodesLease, type LeasedPool, readNodesLease } from './public/nodes-lease.js';

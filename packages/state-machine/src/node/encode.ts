@@ -89,6 +89,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   },
   'remove selected': (draft) => {
     draft.labels[marks.selected] = null;
+    draft.annotations[marks.selectedFor] = null;
   },
   claim: (draft, found, { claim }, node) => {
     if (claim === undefined) return;

@@ -15,8 +15,10 @@ export interface HostReport {
   readonly at: string;
   /** For `error`: what went wrong. */
   readonly detail?: string | undefined;
-  /** Which policy keys the agent can work with; a later release may raise it. Absent means 1. */
+  /** Which policy keys the agent can work with. From 3 on it obeys several pools. Absent means 1. */
   readonly agentLevel?: number | undefined;
+  /** The node's latest claim that the agent has seen, or empty. No pod is evicted before that. Absent if the agent is too old to say. */
+  readonly heard?: string | undefined;
 }
 
 const shape = object(
@@ -26,6 +28,7 @@ const shape = object(
     at: scalar('a time', (value) => typeof value === 'string' && isMoment(value)),
     detail: text,
     agentLevel: integer,
+    heard: text,
   },
   ['revision', 'state', 'at'],
 );
@@ -36,12 +39,13 @@ const longestText = 1000;
 export function hostReportOf({ metadata }: Node): HostReport | undefined {
   const value = parseJson(metadata?.annotations?.[marks.hostReport]);
   if (!shape.fits(value)) return undefined;
-  const { revision, state, at, detail, agentLevel } = value as HostReport;
+  const { revision, state, at, detail, agentLevel, heard } = value as HostReport;
   return {
     revision: revision.slice(0, longestText),
     state,
     at,
     ...(detail && { detail: detail.slice(0, longestText) }),
     ...(agentLevel && { agentLevel }),
+    ...(typeof heard === 'string' && { heard: heard.slice(0, longestText) }),
   };
 }

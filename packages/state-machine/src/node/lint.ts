@@ -2,6 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import type { Leader } from '../objects/leader.js';
 import { isReadyMarkCurrent } from './decode.js';
 import { annotationsOf, labelsOf, type NodeMarks, readMarks } from './marks.js';
+import { suffixedKeys } from './pool-notes.js';
 
 /** A stale or contradictory combination of labels and annotations on a node. */
 export interface Finding {
@@ -145,7 +146,7 @@ const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'Rea
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);
   // The leader of the pools with Machines does not act on the node of an InPlacePool.
-  const isPlain = annotationsOf(node)[marks.hostReport] !== undefined && labelsOf(node)[marks.pool] === undefined;
+  const isPlain = (marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0) && labelsOf(node)[marks.pool] === undefined;
   const here = leader === undefined || isPlain ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
   return checks
     .filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node))

@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { parseJson } from '../objects/helpers.js';
 import { object, scalar, text } from '../objects/shape.js';
-import { isMoment } from '../objects/time.js';
+import { isMoment, minute } from '../objects/time.js';
 
 const states = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;
 const osStates = ['wanted', 'begun'] as const;
@@ -77,5 +77,18 @@ export const askedAt = ({ report, request }: Staging): number | undefined =>
   request !== undefined && request.checksum === report?.checksum ? Date.parse(request.since) : undefined;
 
 /** The request for the config that the node reports on. */
-export const requestText = (node: Node, owner: string, since: string): string =>
-  JSON.stringify({ owner, checksum: stagingOf(node).report?.checksum ?? '', since } satisfies StagingRequest);
+export const requestText = (node: Node, owner: string, since: string, checksum = stagingOf(node).report?.checksum ?? ''): string =>
+  JSON.stringify({ owner, checksum, since } satisfies StagingRequest);
+
+/** In place of a checksum. An agent removes a request for another config, and so shows that it is alive again. */
+export const withdrawn = 'withdrawn';
+
+/** A live agent answers within seconds. */
+export const answerMilliseconds = minute;
+
+/** Whether the agent has let a request wait, so that it has staged nothing and has probably died. */
+export function isUnanswered(node: Node, now: string): boolean {
+  const staging = stagingOf(node);
+  const isLate = Date.parse(now) >= (askedAt(staging) ?? Infinity) + answerMilliseconds;
+  return staging.report?.state === 'waiting' && (isLate || staging.request?.checksum === withdrawn);
+}

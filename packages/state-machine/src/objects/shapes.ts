@@ -132,7 +132,7 @@ export const shapes = {
     status: object({
       conditions,
       allocatable: map(limit),
-      nodeInfo: object({ kubeletVersion: text, osImage: text, systemUUID: text }),
+      nodeInfo: object({ kubeletVersion: text, osImage: text, kernelVersion: text, systemUUID: text }),
       volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
       volumesInUse: list(text),
       declaredFeatures: list(text),

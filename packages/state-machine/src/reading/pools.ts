@@ -8,6 +8,7 @@ import type { ConductorSnapshot } from '../drivers/manual/types.js';
 import { revisionOf } from '../drivers/nodes/assignment.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
 import { answerOf } from '../drivers/nodes/reports.js';
+import { poolView } from '../node/pool-notes.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 import { readableMetadata, readableNode } from '../objects/read.js';
@@ -37,7 +38,9 @@ export const poolsOf = (objects: Objects, nodes: readonly PoolNode[], now: strin
   ...(objects.inPlacePools ?? []).map((pool) => {
     const wanted = { revision: revisionOf(pool), kubernetesVersion: pool.spec.kubernetesVersion };
     const members = nodes.filter(({ node }) => selectsNode(pool, node));
-    const pending = members.filter(({ node, phase }) => phase !== 'Idle' || answerOf(node, wanted, now) !== 'up-to-date');
+    const pending = members.filter(
+      ({ node, phase }) => phase !== 'Idle' || answerOf(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
+    );
     const progress = parseNodesRecord(pool.status?.record ?? '')?.progress;
     return { name: nameOf(pool), isDriven: true, members, pending, progress: progress ? [progress] : [] };
   }),

@@ -37,6 +37,8 @@ export interface NodeFacts {
   readonly isAvailable: boolean;
   /** It is available, has no slot in the record either, and is going to stay. */
   readonly isWorking: boolean;
+  /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
+  readonly isLent?: boolean;
   readonly settings: NodeSettings;
 }
 

@@ -1,10 +1,10 @@
-import type { InPlacePool, Node } from '@gardener-inplace/api';
+import { type InPlacePool, type Node, orderVersions } from '@gardener-inplace/api';
 import { selectsNode } from '@gardener-inplace/api/helpers';
 import { readMarks } from '../../node/marks.js';
 import { fnv32a } from '../../objects/hash.js';
 import { nameOf } from '../../objects/helpers.js';
 
-/** Which InPlacePool a node obeys. */
+/** Which InPlacePools a node obeys. */
 export interface Assignment {
   /** Undefined unless exactly one pool selects the node. */
   readonly pool: InPlacePool | undefined;
@@ -14,10 +14,15 @@ export interface Assignment {
   readonly isClaimed: boolean;
   /** The names of all pools that select the node, sorted. */
   readonly selectedBy: readonly string[];
+  /**
+   * The pools that the node takes commands from, sorted by name. Pools that name different Kubernetes versions for it are left out. Pass one
+   * of them alone for its `revision`.
+   */
+  readonly obeyed?: readonly InPlacePool[];
 }
 
 /**
- * The InPlacePool that a node takes its commands from. Agent and controller must agree on this, so both ask here.
+ * The InPlacePools that a node takes its commands from. Agent and controller must agree on this, so both ask here.
  *
  * @param pools every InPlacePool of the cluster, checked against the schema
  * @example const { pool, revision } = assignmentOf(node, pools);
@@ -27,7 +32,15 @@ export function assignmentOf(node: Node, pools: readonly InPlacePool[]): Assignm
   const pool = found.length === 1 ? found[0] : undefined;
   const revision = pool && revisionOf(pool);
   const isClaimed = revision !== undefined && parseTarget(readMarks(node).claim?.target)?.revision === revision;
-  return { pool, revision, isClaimed, selectedBy: found.map(nameOf).sort() };
+  return { pool, revision, isClaimed, selectedBy: found.map(nameOf).sort(), obeyed: withoutConflicts(found) };
+}
+
+/** @param pools those that select one node */
+export function withoutConflicts(pools: readonly InPlacePool[]): readonly InPlacePool[] {
+  if (pools.length < 2) return pools;
+  const [first = '', ...others] = pools.flatMap(({ spec }) => spec.kubernetesVersion ?? []);
+  const agree = others.map((version) => orderVersions(version, first)).every((order) => order.ok && order.value === 0);
+  return pools.filter(({ spec }) => agree || spec.kubernetesVersion === undefined).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
 }
 
 /** What names an InPlacePool on its candidates, and begins its revisions and targets. */
@@ -48,7 +61,3 @@ export function parseTarget(target: string | undefined) {
   const [, revision, pool, round] = /^(pool:([^:]+):\w+):(\d{1,9})$/.exec(target ?? '') ?? [];
   return revision === undefined || pool === undefined ? undefined : { revision, pool, round: Number(round) };
 }
-
-/** The pool whose id, revision or target an annotation holds, by itself or as a string in JSON. */
-export const poolNamedIn = (annotation: string | undefined): string | undefined =>
-  /(?:^|"(?:target|revision|checksum)":")pool:([^:"]+)/.exec(annotation ?? '')?.[1];

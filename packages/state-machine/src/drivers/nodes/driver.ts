@@ -11,6 +11,7 @@ import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
+import { list, object, text } from '../../objects/shape.js';
 import { isMoment } from '../../objects/time.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../rollout/create.js';
@@ -35,9 +36,11 @@ export interface NodesRecord extends PoolRecord {
   readonly completed?: number | undefined;
   /** What a standing pool keeps between its rounds. */
   readonly memory?: PoolMemory | undefined;
+  /** Since when an InPlacePool waits for a slot that other pools use, and which pools those are. */
+  readonly queued?: { readonly since: string; readonly behind: readonly string[] } | undefined;
 }
 
-export function formatNodesRecord({ startedAt, id, completed, memory, ...record }: NodesRecord, isAuto: boolean): string {
+export function formatNodesRecord({ startedAt, id, completed, memory, queued, ...record }: NodesRecord, isAuto: boolean): string {
   const { progress, stall, ...slots } = JSON.parse(formatRecord(record)) as PoolRecord;
   return JSON.stringify({
     version: 1,
@@ -47,20 +50,24 @@ export function formatNodesRecord({ startedAt, id, completed, memory, ...record 
     ...slots,
     [isAuto ? 'progress' : progressByHand]: progress,
     memory,
+    queued,
     stall,
   });
 }
 
+const queuedShape = object({ since: text, behind: list(text) }, ['since', 'behind']);
+
 /** Undefined if any part is damaged. */
-export function parseNodesRecord(text: string): NodesRecord | undefined {
-  const value = parseJson(text);
+export function parseNodesRecord(stored: string): NodesRecord | undefined {
+  const value = parseJson(stored);
   const record = wholeRecordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
-  const { startedAt, id, completed, memory } = value;
+  const { startedAt, id, completed, memory, queued } = value;
   if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) return undefined;
   return {
     ...record,
     memory,
+    queued: queuedShape.fits(queued) ? (queued as NodesRecord['queued']) : undefined,
     startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined,
     id: typeof id === 'string' ? id : undefined,
     completed: typeof completed === 'number' ? completed : undefined,
@@ -71,7 +78,11 @@ export function parseNodesRecord(text: string): NodesRecord | undefined {
 export interface Overlay {
   readonly pool: Pick<Pool, 'id' | 'isAuto' | 'isPaused'>;
   readonly driver: Partial<UpdateDriver>;
+  /** The node without what belongs to other pools. */
+  readonly stateOf: (node: Node) => NodeState & { readonly node: Node };
   readonly node: (each: NodeFacts) => NodeFacts;
+  /** Nodes that another pool has claimed first, so that a slot of ours is void. */
+  readonly lost: readonly string[];
   /** Whether a node outside the pool has its claim. */
   readonly hasClaimed: (node: Node) => boolean;
   /** The records of the other pools, and the nodes that may be away by one that cannot be read. */
@@ -89,7 +100,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
   const decided = setAsideNodes([{ annotations: snapshot.steering ?? {} }], [...given, ...outside], record?.progress);
   const setAside = new Map([...decided, ...Object.entries(snapshot.setAside ?? {})]);
-  const stateOf = (node: Node) => ({ node, target, ...decodeNode(node) });
+  const stateOf = (node: Node) => ({ node, target, ...(overlay?.stateOf ?? decodeNode)(node) });
   const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);
   // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays in the pool until a person sets it aside.
   const stays = (each: (typeof claimed)[number]): boolean =>
@@ -99,7 +110,8 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   for (const { node } of kept) names.add(nameOf(node));
   const [states, others] = [[...given.map(stateOf), ...kept], outside.filter((node) => !names.has(nameOf(node)))];
   const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
-  const slots = slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]);
+  const slots = new Map(slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]));
+  for (const name of overlay?.lost ?? []) slots.delete(name);
   const nodes = states
     .map((state) => rolloutNodeOf(state, slots, options))
     .map((each) => withStanding({ slots, record }, overlay?.node(each) ?? each));
@@ -127,7 +139,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     unavailable: () =>
       nodes
         .filter((each) => !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name))
-        .map(({ name, node }) => `${name} (${outageOf(node)})`),
+        .map(({ name, node, isLent }) => `${name} (${isLent ? 'with another pool' : outageOf(node)})`),
 
     followTargets: () => ({
       progress: record?.progress,

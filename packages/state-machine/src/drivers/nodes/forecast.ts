@@ -1,8 +1,9 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '../../node/decode.js';
 import { hostReportOf } from '../../node/host-report.js';
 import { holdsSlot } from '../../node/phase.js';
+import { poolView } from '../../node/pool-notes.js';
 import { blocked } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { readableNode } from '../../objects/read.js';
@@ -29,12 +30,12 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
   const unasked = new Set(
     nodes.filter(
       (node) =>
-        assignmentOf(node, given.pools).revision === revision &&
-        hostReportOf(node)?.revision !== revision &&
+        assignmentOf(node, given.pools).obeyed?.some((each) => revisionOf(each) === revision) &&
+        hostReportOf(poolView(node, nameOf(given.pool)).node)?.revision !== revision &&
         !holdsSlot(decodeNode(node).phase),
     ),
   );
-  const answered = { ...given, nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, revision, now) : node)) };
+  const answered = { ...given, nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, given.pool, now) : node)) };
   const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
   const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
   // A node without an answer is left out of the round, but the forecast has to name it.
@@ -56,12 +57,13 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
   };
 }
 
-function asOutdated(node: Node, revision: string, at: string): Node {
+function asOutdated(node: Node, pool: InPlacePool, at: string): Node {
+  const [revision, view] = [revisionOf(pool), poolView(node, nameOf(pool))];
   // An agent that has never reported is taken to know every key.
-  const { agentLevel } = hostReportOf(node) ?? { agentLevel: Number.MAX_SAFE_INTEGER };
+  const { agentLevel } = hostReportOf(view.node) ?? { agentLevel: Number.MAX_SAFE_INTEGER };
   const annotations = {
     ...node.metadata?.annotations,
-    [marks.hostReport]: JSON.stringify({ revision, state: 'outdated', at, agentLevel }),
+    [view.keyOf(marks.hostReport)]: JSON.stringify({ revision, state: 'outdated', at, agentLevel }),
   };
   return { ...node, metadata: { ...node.metadata, annotations } };
 }
@@ -77,7 +79,7 @@ function afterOthers(snapshot: InPlacePoolSnapshot, nodes: readonly Node[]): InP
   return { ...snapshot, pool: { ...pool, spec }, review: { ...review, refusals: Object.fromEntries(refusals) } };
 }
 
-/** Adds the nodes that another pool selects too. */
+/** Adds the nodes that do not obey the pool. */
 function withLeftAlone(forecast: RolloutForecast, snapshot: InPlacePoolSnapshot, now: string): RolloutForecast {
   const alone = planInPlacePool(snapshot, now)
     .nodes.filter(({ node, waitsFor }) => waitsFor === 'POOL_OVERLAP' && !forecast.nodes.some(({ name }) => name === node))

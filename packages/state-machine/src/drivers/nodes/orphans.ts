@@ -4,6 +4,7 @@ import { decodeNode, isAtWork } from '../../node/decode.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { annotationsOf } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
+import { poolNamedIn, suffixedKeys } from '../../node/pool-notes.js';
 import { poolAnnotation } from '../../node/soft-taint.js';
 import { nameOf } from '../../objects/helpers.js';
 import { type ObjectInput, readableNode } from '../../objects/read.js';
@@ -13,7 +14,6 @@ import { rebootRequest } from '../../rollout/gates/control-plane.js';
 import { opening } from '../../rollout/steps/closing.js';
 import { markNode } from '../../rollout/steps/driver.js';
 import { giveBack } from '../../rollout/steps/release.js';
-import { poolNamedIn } from './assignment.js';
 
 /** What a finished update leaves on a node. Each names its pool. */
 const traces = [marks.lastUpdate, marks.attempt, marks.hostReport, marks.staging, marks.stagingRequest];
@@ -42,7 +42,7 @@ export function planOrphanedNodes(
       const pool = poolNamedIn(annotationsOf(node)[key]);
       return pool !== undefined && !names.has(pool);
     };
-    const left = [...traces, ...(releasesFailed ? [marks.ill] : [])].filter(isOrphaned);
+    const left = [...traces, ...suffixedKeys(node), ...(releasesFailed ? [marks.ill] : [])].filter(isOrphaned);
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);

@@ -4,11 +4,13 @@ import { hasOpenAttempt } from '../../node/history.js';
 import { annotationsOf } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
 import { holdsSlot } from '../../node/phase.js';
+import { poolNamedIn } from '../../node/pool-notes.js';
 import { blocked, needsPerson } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
+import { needsSlot } from '../../rollout/observe/nodes.js';
 import { budgetWith } from '../../rollout/status/report.js';
 import { poolVersions } from '../../rollout/status/versions.js';
 import { giveBack } from '../../rollout/steps/release.js';
@@ -18,11 +20,14 @@ import { conditionsOf, wasComplete } from './conditions.js';
 import { illMark } from './memory.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
+import { unheardSince } from './reports.js';
 import { summaryOf } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 
 /** Reports expire without any change of an object. */
 const idleMilliseconds = 10 * minute;
+
+const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered');
 
 const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check spec.nodeSelector and the labels of the nodes' });
 
@@ -45,6 +50,8 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const summary = summaryOf(rollout, found.left, {
     doubtAbout(each) {
       const { name, phase, target } = each;
+      if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
+      if (phase === 'Draining' && unheardSince(each.node) !== undefined) return unknown(name) ?? unheard;
       if (phase === 'Draining' && target === undefined) return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
       return holdsSlot(phase) ? undefined : unknown(name);
     },
@@ -60,10 +67,13 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const { state, blocker, counts } = poolStatus;
   const isComplete = state === 'done';
   const completed = isComplete || wasComplete(pool) ? generation : found.record?.completed;
-  const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, completed);
+  const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, {
+    completed,
+    queued: queuedOf(found, selection),
+  });
   const usable =
     rollout.driver.unreadable === undefined
-      ? [...callOffs(found), ...withoutEarlyClaims(found, selection, decisions), ...illMarks(found)]
+      ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found)]
       : [];
   return {
     ...plan,
@@ -114,13 +124,29 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollou
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
     const refusal =
-      overlap ?? refusalOf(name) ?? (isOutdated ? (doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each)) : undefined);
+      overlap ??
+      (unheardSince(node) === undefined ? undefined : doubt) ??
+      refusalOf(name) ??
+      (isOutdated ? (doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each)) : undefined);
     return refusal && giveBack(rollout, node, refusal.cause);
   });
 
-function illMarks({ rollout }: PoolRollout): readonly Decision[] {
+function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress }: Selection) {
+  if (sharing === undefined || rollout.isPaused || grants.length > 0) return undefined;
+  // The turn that has come lasts for the calls that go before a start, unless one fails.
+  const isCalling = ['CHECK_PENDING', 'HOOK_DUE'].includes(rollout.starts().blocker?.code ?? '');
+  if (isCalling && record?.queued !== undefined && !progress?.hooks?.some(({ failure }) => failure !== undefined)) return record.queued;
+  const waiting = rollout.nodes.filter((each) => needsSlot(rollout, each) && (rollout.isAuto || each.phase === 'Selected'));
+  return sharing.queuedFor(
+    waiting.map(({ name }) => name),
+    [...rollout.away().keys()],
+  );
+}
+
+function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
   const { ill, wasReady } = rollout.starts().progress ?? rollout.starts().memory ?? {};
   return decideEach(rollout.nodes, ({ name, node }) => {
+    if (sharing?.rivalsOn(name).some((rival) => rival.name === poolNamedIn(annotationsOf(node)[marks.ill]))) return undefined;
     const wanted =
       own(ill, name) === undefined ? undefined : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
     const writes = annotationsOf(node)[marks.ill] === wanted ? [] : [annotateNode(node, { [marks.ill]: wanted ?? null })];
@@ -129,12 +155,22 @@ function illMarks({ rollout }: PoolRollout): readonly Decision[] {
 }
 
 /**
- * Two leaders could each record a control plane node in a different pool. So such a node is claimed only by a plan that has read its slot:
- * that plan also sees every slot that was stored before.
+ * Two leaders could each record a control plane node, or a shared node, in a different pool. So such a node is claimed only by a plan that has
+ * read its slot: that plan also sees every slot that was stored before. A drain begins only when the agent has shown that it is alive.
  */
-function withoutEarlyClaims({ record }: PoolRollout, { grants }: Selection, decisions: readonly Decision[]): readonly Decision[] {
-  const early = grants.filter(({ node, slot }) => isControlPlaneNode(node.node) && own(record?.selected, node.name)?.since !== slot.since);
-  return decisions.filter(({ writes }) => !early.some((grant) => grant.writes === writes));
+function withoutEarlySteps(found: PoolRollout, { grants }: Selection, decisions: readonly Decision[]): readonly Decision[] {
+  const { record, rollout, sharing, foreign } = found;
+  const isEarly = ({ node: { name, node, phase }, slot }: Selection['grants'][number]): boolean => {
+    const isStored = own(record?.selected, name)?.since === slot.since;
+    if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;
+    const away = [...rollout.away().keys()].filter((other) => other !== name);
+    return !isStored || sharing.hindranceOf(name, away) !== undefined;
+  };
+  const early = grants.filter(isEarly);
+  const isForeign = ({ kind, subject }: Decision): boolean => kind !== 'record' && foreign.has(subject.slice('Node/'.length));
+  const silent = rollout.nodes.flatMap(({ name, node, phase }) => (phase === 'Draining' && unheardSince(node) ? `Node/${name}` : []));
+  const isDrain = ({ kind, subject }: Decision): boolean => ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);
+  return decisions.filter((each) => !isDrain(each) && !isForeign(each) && !early.some((grant) => grant.writes === each.writes));
 }
 
 function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: PoolRollout, { selected }: Selection, isComplete: boolean) {

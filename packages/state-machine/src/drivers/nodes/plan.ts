@@ -20,7 +20,7 @@ import { planSoftTaints } from '../../rollout/steps/soft-taints.js';
 import { planStaging } from '../../rollout/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../rollout/steps/update.js';
 import type { RolloutContext } from '../../rollout/types.js';
-import { formatNodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
+import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
 import { requireValidInput } from './input.js';
 import { type Leavers, type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
@@ -54,13 +54,13 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
 /**
  * The record and the writes of a plan.
  *
- * @param completed for the record of an InPlacePool
+ * @param ofPool for the record of an InPlacePool
  */
 export function planOf(
   { rollout, record, left }: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
   summary: Summary,
-  completed?: number,
+  ofPool?: Pick<NodesRecord, 'completed' | 'queued'>,
 ) {
   const { now } = rollout;
   const { unreadable } = rollout.driver;
@@ -79,7 +79,7 @@ export function planOf(
         startedAt: isOver ? undefined : (record?.startedAt ?? now),
         // A node that has left or is set aside may be a candidate although the rollout is over.
         id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
-        completed,
+        ...ofPool,
         memory: rollout.driver.isStanding && progress === undefined ? rollout.starts().memory : undefined,
         stall,
       },

@@ -1,30 +1,30 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
-import type { InPlacePool, Node } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { decodeNode } from '../../node/decode.js';
 import { hasOpenAttempt } from '../../node/history.js';
 import { hostReportOf } from '../../node/host-report.js';
-import { readMarks } from '../../node/marks.js';
+import { annotationsOf, readMarks } from '../../node/marks.js';
 import { holdsSlot } from '../../node/phase.js';
+import { poolNamedIn, poolView } from '../../node/pool-notes.js';
+import { poolAnnotation } from '../../node/soft-taint.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
-import { findCondition, isReady, nameOf, own } from '../../objects/helpers.js';
+import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder, readableNode } from '../../objects/read.js';
 import { reasons, recordUnreadable } from '../../objects/reasons.js';
 import { checkPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
+import type { Gate } from '../../rollout/gates/gate.js';
 import type { NodeFacts } from '../../rollout/node.js';
-import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../rollout/record/set-aside.js';
+import { isLeftOut } from '../../rollout/record/set-aside.js';
 import { quoted } from '../../rollout/status/evidence.js';
 import { parseTarget, poolId, revisionOf } from './assignment.js';
-import { parseNodesRecord, rolloutOfNodes } from './driver.js';
+import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
-import { answerOf, hasRun, oldAgentOn, overlapOn, targetOf } from './reports.js';
+import { type Answer, answerOf, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
+import { recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
-
-const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
-
-const setAsideOf = (pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes =>
-  setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress);
 
 /** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
 const defaults: PoolPolicy = withPodHold({ vocabulary: 'gep' });
@@ -51,15 +51,25 @@ function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[
     if (other === undefined) return wait('but does not exist', 'create it, or remove it from after');
     const [complete, stuck, setAside] = [findCondition(other, 'Complete'), findCondition(other, 'Blocked'), setAsideOf(other, nodes)];
     const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
-    const isDue = (node: Node) => hostReportOf(node)?.state !== 'up-to-date';
+    const isDue = (node: Node) =>
+      hostReportOf(poolView(node, name).node)?.state !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
     if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
       return stuck?.status === 'True'
         ? wait(`and needs a person (${quoted(stuck.message ?? '')})`)
         : { ...wait('and is not complete'), isPlanned: true };
     const down = members.find((node) => !isReady(node));
+    // Another pool may be rebooting it.
+    if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase))
+      return { ...wait(`and its node ${nameOf(down)} is being updated`), isPlanned: true };
     if (down !== undefined) return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
   }
   return undefined;
+}
+
+function poolsBefore(pool: InPlacePool, pools: readonly InPlacePool[]): ReadonlySet<string> {
+  const names = new Set(pool.spec.after);
+  for (const name of names) for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? []) names.add(earlier);
+  return names;
 }
 
 /** A record that cannot be read may have a slot for any control plane node of its pool. */
@@ -85,26 +95,52 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
   const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
   const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
-  const contested = new Set(selected.filter((node) => rivals.some((each) => selectsNode(each, node))));
-  // An overlap must not erase what an update has done to a node.
-  const leftAlone = new Set([...contested].filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
-  // A mistyped selector must not cost an updated node its baseline and its soak.
-  const isUnproven = (node: Node): boolean =>
-    (selected.length === 0 || (soakingSince !== undefined && soakedAt === undefined && canaries.includes(nameOf(node)))) &&
-    tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
-  const isKept = (node: Node): boolean =>
-    (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !pools.some((each) => selectsNode(each, node));
-  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
+  const sharing = sharingOf(pool, rivals, all, selected, now);
+  const seen = (node: Node): Node => poolView(node, name).node;
   const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion };
-  const answers = new Map(
-    selected.map((node) => [nameOf(node), contested.has(node) ? overlapOn(node, pools) : answerOf(node, wanted, now)]),
-  );
-  const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
-  const target = targetOf(revision, record, [...members, ...all.filter(hasClaimed)], outdated);
+  const overlapOf = (node: Node) => (sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined);
+  // A node may join with a later patch. One that a pool has taken there is another matter: the user may be hoping for a downgrade.
+  const isReached = lazy(() => selected.some((node) => patchesAhead(node, wanted.kubernetesVersion) === 0));
+  const hasJoinedAhead = (node: Node): boolean =>
+    patchesAhead(node, wanted.kubernetesVersion) === 1 &&
+    ((record !== undefined && record.completed === pool.metadata?.generation) || (readMarks(node).attempt === undefined && isReached()));
+  const answerFor = (node: Node): Answer => overlapOf(node) ?? (hasJoinedAhead(node) ? 'up-to-date' : answerOf(node, wanted, now));
+  const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
   const unknown = (node: string): Blocker | undefined => {
     const answer = answers.get(node) ?? notSelected(node);
     return typeof answer === 'string' ? undefined : answer;
   };
+  const contested = selected.filter((node) => unknown(nameOf(node))?.code === 'POOL_OVERLAP');
+  // An overlap must not erase what an update has done to a node.
+  const leftAlone = new Set(contested.filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
+  // A pool that shares our other nodes would not take over what is held against this one.
+  const hasMoved = (node: Node): boolean =>
+    pools.some((each) => selectsNode(each, node) && sharing?.rivalsOn(nameOf(node)).some((rival) => rival.name === nameOf(each)) !== true);
+  // A mistyped selector must not cost an updated node its baseline and its soak.
+  const isUnproven = (node: Node): boolean =>
+    (selected.length === 0 || (soakingSince !== undefined && soakedAt === undefined && canaries.includes(nameOf(node)))) &&
+    tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
+  const isKept = (node: Node): boolean => (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
+  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
+  const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
+  const useOf = (node: string) => sharing?.useOf(node);
+  const target = targetOf(revision, record, [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)], outdated);
+  // Another pool has the node, or has marked it last and we have no use for it. Its marks are that pool's to change.
+  function isForeign(node: Node): boolean {
+    const [each, notes] = [nameOf(node), annotationsOf(node)];
+    const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
+    const isWanted = (answers.get(each) === 'outdated' && !setAside.has(each)) || own(record?.selected, each) !== undefined;
+    return useOf(each) !== undefined || (!isWanted && sharing!.rivalsOn(each).some((rival) => rival.name === owner));
+  }
+  const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
+  const usedAs = (...wantedUses: readonly string[]): readonly string[] =>
+    [...foreign].filter((each) => wantedUses.includes(useOf(each) ?? ''));
+  function stateOf(node: Node) {
+    const state = decodeNode(node);
+    if (!foreign.has(nameOf(node))) return { ...state, node: seen(node) };
+    const { cordoned, attempt, lastUpdate } = state.marks;
+    return { node: seen(node), phase: 'Idle', marks: { ...readMarks({}), cordoned, attempt, lastUpdate } } as const;
+  }
 
   const { invalid, policy } = readPool(snapshot);
   // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new commands get their own canary afterwards.
@@ -115,7 +151,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isSoakKept = soaked !== target && soakedAt === undefined && areAllThere && canaries.every(isBack);
   const isNewRollout = soaked !== target && !isSoakKept;
 
-  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(node, policy)]));
+  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(seen(node), policy)]));
   const refusalOf = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
     return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
@@ -128,9 +164,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isAuto = pool.spec.orchestrationType !== 'Manual';
   const isPaused = pool.spec.paused === true;
   // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
-  // control plane node.
+  // control plane node, or of one that is in their way.
   function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
-    const isRepair = isControlPlaneNode(node) && (phase !== 'Draining' || hasOpenAttempt(found));
+    const isAwaited = isControlPlaneNode(node) || sharing?.holdsUp(nameOf(node), poolsBefore(pool, rivals)) === true;
+    const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(found));
     return isPaused ? reasons.paused : isRepair ? undefined : awaited;
   }
 
@@ -149,6 +186,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       (!isKnown && (hasRun(each.node, target) || (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
     return {
       ...each,
+      ...((useOf(each.name) ?? 'canary') !== 'canary' && { isLent: true, isAvailable: false, isWorking: false }),
       selection: isAuto ? 'ours' : 'by-person',
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? target : undefined,
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
@@ -157,13 +195,15 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     };
   }
 
+  const gate: Gate = (node, facts) =>
+    refusalOf(nameOf(node)) ?? unknown(nameOf(node)) ?? halt ?? sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
   const stored = { target, record: pool.status?.record };
   const isDamaged = stored.record !== undefined && record === undefined;
   const found = rolloutOfNodes(
     { ...facts, ...stored, nodes: members, otherNodes: all, setAside: Object.fromEntries(setAside) },
     resolvePolicy(policy ?? defaults),
     now,
-    { gates: [(node) => refusalOf(nameOf(node)) ?? unknown(nameOf(node)) ?? halt] },
+    { gates: [gate] },
     {
       pool: { id: poolId(name), isAuto, isPaused },
       driver: {
@@ -178,11 +218,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         }),
         // The report says what the node has reached.
         hasStored: () => true,
+        requestKeyOf: ({ node }) => poolView(node, name).keyOf(marks.stagingRequest),
       },
+      stateOf,
       node: asReported,
+      lost: usedAs('claimed', 'failed'),
       hasClaimed,
       otherRecords: rivals.flatMap(({ status }) => status?.record ?? []),
-      awayElsewhere: rivals.flatMap((each) => possiblyAway(each, all)),
+      awayElsewhere: [...rivals.flatMap((each) => possiblyAway(each, all)), ...usedAs('claimed')],
     },
   );
   return {
@@ -192,6 +235,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     policy,
     invalid,
     leftAlone: [...leftAlone],
+    sharing,
+    foreign,
     unknown,
     refusalOf,
     pauseOf,

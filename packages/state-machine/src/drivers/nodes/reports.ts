@@ -1,7 +1,12 @@
 // What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
-import { type InPlacePool, type Node, orderVersions } from '@gardener-inplace/api';
+import { type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
+import { selectsNode } from '@gardener-inplace/api/helpers';
+import { agentProblemsOf } from '../../node/agent-problems.js';
+import { decodeNode } from '../../node/decode.js';
+import { hasOpenAttempt } from '../../node/history.js';
 import { hostReportOf } from '../../node/host-report.js';
-import { readMarks } from '../../node/marks.js';
+import { claimId, readMarks } from '../../node/marks.js';
+import { isUnanswered } from '../../node/staging.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
@@ -9,7 +14,7 @@ import { type Key, policyKeys } from '../../policy/keys.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { quoted } from '../../rollout/status/evidence.js';
 import { noProgress } from '../../rollout/record/progress.js';
-import { assignmentOf, formatTarget, parseTarget } from './assignment.js';
+import { formatTarget, parseTarget, withoutConflicts } from './assignment.js';
 import type { NodesRecord } from './driver.js';
 
 /** An agent renews its report every six hours, or after each interval if that is longer. */
@@ -17,15 +22,44 @@ const reportLifetime = 24 * 60 * minute;
 /** How long a restarted kubelet may take to report its version. */
 const kubeletDelay = 5 * minute;
 
+/** An agent may be busy with `upToDate` for two minutes. */
+const answerDelay = 3 * minute;
+
 /** A node's answer, or why there is none. */
 export type Answer = 'up-to-date' | 'outdated' | Blocker<'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
 
-export const overlapOn = (node: Node, pools: readonly InPlacePool[]): Answer =>
-  blocked('POOL_OVERLAP', `the pools ${listed(assignmentOf(node, pools).selectedBy)} all select ${nameOf(node)}, so none updates it`);
+/**
+ * Why a node that other pools select too does not obey this one. An agent that knows only one pool drops its report, and names the problem.
+ *
+ * @param node as the pool sees it
+ */
+export function overlapOn(node: Node, pool: InPlacePool, pools: readonly InPlacePool[]): Blocker<'POOL_OVERLAP'> | undefined {
+  const [found, report, name] = [pools.filter((each) => selectsNode(each, node)), hostReportOf(node), nameOf(node)];
+  const obeyed = withoutConflicts(found);
+  const names = (some: readonly InPlacePool[]): string => listed(some.map(nameOf).sort());
+  if (!obeyed.includes(pool)) {
+    const cause = `the pools ${names(found.filter((each) => !obeyed.includes(each)))} name different Kubernetes versions for ${name}`;
+    return blocked('POOL_OVERLAP', `${cause}, so they leave it alone`, { help: 'change their versions or selectors, or its labels' });
+  }
+  const isOld = report === undefined ? agentProblemsOf(node).some(({ code }) => code === 'SEVERAL_POOLS') : (report.agentLevel ?? 1) < 3;
+  return isOld && (report !== undefined || obeyed.length === found.length)
+    ? blocked('POOL_OVERLAP', `the pools ${names(found)} all select ${name}, and its agent obeys only one`, { help: 'upgrade the agent' })
+    : undefined;
+}
 
 interface Wanted {
   readonly revision: string;
   readonly kubernetesVersion: string | undefined;
+}
+
+/** When the node got its latest claim, if its agent has not seen that yet. A claim that was given back counts until the agent answers. */
+export function unheardSince(node: Node): number | undefined {
+  const [{ phase, marks: found }, heard] = [decodeNode(node), hostReportOf(node)?.heard];
+  const latest = found.claim === undefined ? (found.lastUpdate ?? '') : claimId(found.claim);
+  const hasBegun = found.claim !== undefined && (phase !== 'Draining' || hasOpenAttempt(found));
+  return heard === undefined || heard === latest || hasBegun
+    ? undefined
+    : Date.parse(latest.slice(latest.lastIndexOf('@') + 1)) || undefined;
 }
 
 export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, now: string): Answer {
@@ -34,6 +68,8 @@ export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, no
   // A report from the future would never expire.
   if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
     return blocked('NO_REPORT', `the agent on ${name} last reported at ${report.at}`, { help: 'check that it runs, and its clock' });
+  if (Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay || isUnanswered(node, now))
+    return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);
   if (report.state === 'error') return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
   if (report.state === 'outdated' || kubernetesVersion === undefined) return report.state;
   const kubelet = node.status?.nodeInfo?.kubeletVersion ?? '';
@@ -43,6 +79,14 @@ export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, no
   return Date.parse(now) - Date.parse(report.at) < kubeletDelay
     ? blocked('NO_REPORT', cause, { help: 'wait for the kubelet' })
     : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
+}
+
+/** Whether the kubelet has the pool's version (0), a later patch of it (1), or neither. */
+export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined {
+  const [kubelet, wanted] = [parseVersion(status?.nodeInfo?.kubeletVersion ?? ''), parseVersion(version)];
+  if (!kubelet.ok || !wanted.ok || kubelet.value.major !== wanted.value.major || kubelet.value.minor !== wanted.value.minor)
+    return undefined;
+  return kubelet.value.patch === wanted.value.patch ? 0 : kubelet.value.patch > wanted.value.patch ? 1 : undefined;
 }
 
 /** Why a node must not start under this policy with the agent that it has. Only a report shows the agent's level. */

@@ -1,9 +1,9 @@
 // A node is drained only once its agent has fetched what the update needs. Nodes whose agents report nothing pass every gate here.
 import { marks, type Node } from '@gardener-inplace/api';
-import { askedAt, stagingOf } from '../../node/staging.js';
+import { answerMilliseconds, askedAt, stagingOf } from '../../node/staging.js';
 import { blocked, hasTrait } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
-import { isoTime, minute } from '../../objects/time.js';
+import { isoTime } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
@@ -18,8 +18,8 @@ export interface StagingFacts {
   readonly checksum?: string | undefined;
 }
 
-/** A live agent answers within seconds. One that does not has died or was replaced, so its report no longer counts. */
-const answerMilliseconds = minute;
+/** Staging may harm a node that is in service, for example by filling its disk. */
+const mostFailures = 3;
 
 /** Why a node must not be drained until its agent reports again. Other nodes go first. */
 export function stagingFailure(node: Node, { policy, now }: StagingFacts): BlockerOfPolicy | undefined {
@@ -33,7 +33,7 @@ export function stagingFailure(node: Node, { policy, now }: StagingFacts): Block
   });
 }
 
-/** Why a node whose turn has come is not drained yet. It keeps its turn. */
+/** Why a node whose turn has come is not drained yet. It keeps its turn. An agent that does not answer may have been replaced. */
 function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): BlockerOfPolicy | undefined {
   const staging = stagingOf(node);
   const { report } = staging;
@@ -64,6 +64,12 @@ function isExposed(node: Node): boolean {
  * @param missing how many canaries have yet to start; undefined after the soak
  */
 export function canaryPlaces(waiting: readonly RolloutNode[], missing: number | undefined) {
+  const failed = waiting.filter(({ node }) => stagingOf(node).report?.state === 'failed' && isExposed(node));
+  if (failed.length >= mostFailures) {
+    const cause = `staging has failed on ${listed(failed.map(({ name }) => name).sort(), 3)}, so no other node is asked`;
+    const stop = blocked('STAGING_FAILED', cause, { help: 'fix the cause, or hold those nodes' });
+    return { left: 0, gate: (node: Node) => (stagingOf(node).report?.os === undefined || isExposed(node) ? undefined : stop) };
+  }
   const chosen = missing === undefined || missing <= 0 ? [] : waiting.map(({ node }) => node).filter(isExposed);
   const left = (missing ?? Infinity) - chosen.length;
   const blocker =

@@ -59,6 +59,7 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
     (own(progress.ill, each.name) !== undefined || tracks.has(each.name) || isRecent(context, each)) &&
     !setAside?.has(each.name) &&
     !each.isGoing &&
+    each.isLent !== true &&
     whyBeingRemoved(each.node) === undefined;
   // A forecast has no members, and only its canaries count.
   const judged = (members.length > 0 ? members : progress.canaries.flatMap((name) => nodeNamed(name) ?? [])).filter(isJudged);

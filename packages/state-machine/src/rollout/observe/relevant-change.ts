@@ -1,6 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { holdAnnotation } from '../../node/hold.js';
 import { readMarks } from '../../node/marks.js';
+import { suffixedKeys } from '../../node/pool-notes.js';
 import { type ObjectInput, readableNode } from '../../objects/read.js';
 import { devicesOf } from './baseline.js';
 
@@ -22,6 +23,7 @@ function relevantPart(node: Node): string {
     metadata?.annotations?.[holdAnnotation],
     marksOf(metadata?.labels),
     marksOf(metadata?.annotations),
+    suffixedKeys(node).map((key) => metadata?.annotations?.[key]),
     spec?.taints?.map(({ key, value, effect }) => [key, value, effect]),
     (status?.conditions ?? []).map(({ type, status: value }) => `${type}=${value}`).sort(),
     devicesOf(node),

@@ -3,7 +3,7 @@ import { blocked } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
-import { automatic } from '../node.js';
+import { automatic, type RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -17,6 +17,8 @@ const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
 const longestGap = 5 * minute;
 
+const isBack = (each: RolloutNode | undefined): boolean => each?.state === 'done' && each.isLent !== true;
+
 /** Brings the canaries and their soak up to date. */
 export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking & Health): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
@@ -29,7 +31,7 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
   const kept = progress.canaries.filter(serves);
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
-  const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => nodeNamed(name)?.state === 'done');
+  const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => isBack(nodeNamed(name)));
   const problem = canaries.length === 0 ? undefined : unhealthyCanary(context, { ...progress, canaries }, tracking)?.cause;
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
@@ -48,9 +50,7 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
 
 /** The checks of the canaries that are back. They go on for as long as the rollout does. */
 export const canaryProbes = (context: StartContext, { canaries }: RolloutProgress, { tracks }: Tracking): readonly Probe[] =>
-  canaries.flatMap((name) =>
-    context.nodeNamed(name)?.state === 'done' && tracks.has(name) ? probesAfter(context, tracks.get(name)!) : [],
-  );
+  canaries.flatMap((name) => (isBack(context.nodeNamed(name)) && tracks.has(name) ? probesAfter(context, tracks.get(name)!) : []));
 
 function followChecks(
   { time, now }: StartContext,
@@ -114,7 +114,7 @@ export function unhealthyCanary(
   for (const name of progress.canaries) {
     const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
     if (verdict !== undefined) return blocked('CANARY_UNHEALTHY', `canary ${name} ${verdict.cause}`, { help });
-    if (found?.state !== 'done' || track === undefined) continue;
+    if (found === undefined || !isBack(found) || track === undefined) continue;
     const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
     if (illness !== undefined) return illnessBlocker(illness, true);
     const failed = probesAfter(context, track).find(({ state }) => state === 'failed');

@@ -70,8 +70,8 @@ function adopt(context: StartContext, { canaries }: RolloutProgress, stored: rea
   const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
   const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
   const down = context.nodes.filter(
-    ({ state, isOfThisRollout, node }) =>
-      state === 'done' && isOfThisRollout === true && !isReady(node) && whyBeingRemoved(node) === undefined,
+    ({ state, isOfThisRollout, isLent, node }) =>
+      state === 'done' && !isLent && isOfThisRollout === true && !isReady(node) && whyBeingRemoved(node) === undefined,
   );
   const room = maximumDown - stored.filter(({ state }) => state === 'unhealthy' || state === 'lost-later').length;
   const adopted = [
@@ -93,6 +93,8 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   if (context.setAside?.has(name) || removal === 'elsewhere' || (removal === 'intended' && isWell)) return [];
   const found = context.nodeNamed(name);
   if (found === undefined) return followAbsent(context, progress, track);
+  // The other pool may change what the baseline holds.
+  if (found.isLent === true) return state === 'back' ? [{ ...track, baseline: undefined }] : [];
   const isSuccessor = uidOf(found) !== track.uid || state === 'lost' || state === 'lost-later';
   if (isSuccessor && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
     return followAbsent(context, progress, track, found);

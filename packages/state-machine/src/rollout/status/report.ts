@@ -27,7 +27,7 @@ export interface NodeReport {
   readonly zone: string;
   readonly phase: Phase;
   readonly isUpdated: boolean;
-  /** The kubelet and operating system that it runs. Absent if it reports neither. */
+  /** The kubelet, operating system and kernel that it runs. Absent if it reports none. */
   readonly versions?: NodeVersions;
   /** Stable code of what it waits for. Later releases may add codes. */
   readonly waitsFor: Blocker['code'];

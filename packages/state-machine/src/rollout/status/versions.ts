@@ -7,6 +7,8 @@ export interface NodeVersions {
   readonly kubelet?: string | undefined;
   /** Name and version, such as `Garden Linux 1592.4`. */
   readonly os?: string | undefined;
+  /** As `uname -r` prints it. */
+  readonly kernel?: string | undefined;
 }
 
 /** How one version changes in a pool. */
@@ -18,12 +20,13 @@ interface VersionChange {
 }
 
 /** From which versions to which a pool is updated. */
-export type PoolVersions = Readonly<Record<keyof NodeVersions, VersionChange>>;
+export type PoolVersions = Readonly<Record<'kubelet' | 'os', VersionChange>>;
 
-/** Undefined if the node reports neither. */
+/** Undefined if the node reports none. */
 export function versionsOf({ status }: Node): NodeVersions | undefined {
   const [kubelet, os] = [status?.nodeInfo?.kubeletVersion?.replace(/^v/, ''), status?.nodeInfo?.osImage];
-  return kubelet || os ? { ...(kubelet && { kubelet }), ...(os && { os }) } : undefined;
+  const kernel = status?.nodeInfo?.kernelVersion;
+  return kubelet || os || kernel ? { ...(kubelet && { kubelet }), ...(os && { os }), ...(kernel && { kernel }) } : undefined;
 }
 
 interface OutdatedNode {

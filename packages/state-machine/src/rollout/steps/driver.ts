@@ -36,6 +36,8 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
   mirror?(node: N, milestone: Milestone): readonly Write[];
   /** What the driver records while the agent is at work. */
   whileUpdating?(node: N): Decision | undefined;
+  /** The name under which the node has this pool's request to stage. */
+  requestKeyOf?(node: N): string;
   /** Whether the autoscaler has to stay away from the node for a reason of the driver's. */
   isProtected?(node: N): boolean;
 }

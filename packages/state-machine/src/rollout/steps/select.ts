@@ -6,6 +6,7 @@ import { claimTime } from '../../node/history.js';
 import { isUpdatedByGardenlet, readMarks } from '../../node/marks.js';
 import { annotateNode } from '../../node/patch.js';
 import { holdsSlot } from '../../node/phase.js';
+import { poolNamedIn } from '../../node/pool-notes.js';
 import { transitionFor } from '../../node/transitions.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { isMoment, minute } from '../../objects/time.js';
@@ -152,8 +153,9 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
     const node = member?.node ?? rollout.cluster.nodes.find((each) => nameOf(each) === name);
     const claim = member === undefined && node ? readMarks(node).claim : undefined;
     const isInUse = member === undefined ? claim !== undefined : holdsSlot(member.phase) || isUnused(rollout, member, slot);
-    // Another pool has taken the node over.
-    if (rollout.driver.isStanding === true && (claim?.target ?? slot.target) !== slot.target) continue;
+    // Another pool has taken the node over, or has made this claim and closes it.
+    const isOthers = (claim?.target ?? slot.target) !== slot.target || (!isInUse && poolNamedIn(slot.target) !== poolNamedIn(rollout.id));
+    if (rollout.driver.isStanding === true && isOthers && node !== undefined) continue;
     if (node === undefined)
       closing.set(name, { store: 'target', resource: resources.nodes, object: { name }, verb: 'check-gone', uid: slot.uid });
     else if (member !== undefined && withdrawn.has(member)) closing.set(name, closeSlot(node, slot));

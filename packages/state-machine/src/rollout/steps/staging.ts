@@ -1,6 +1,6 @@
 import { marks } from '@gardener-inplace/api';
 import { annotateNode } from '../../node/patch.js';
-import { requestText, stagingOf } from '../../node/staging.js';
+import { isUnanswered, requestText, stagingOf, withdrawn } from '../../node/staging.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { isAsked } from '../gates/staging.js';
 import { needsSlot } from '../observe/nodes.js';
@@ -13,9 +13,14 @@ export function planStaging(rollout: UpdateContext): readonly Decision[] {
     const { name, node, phase } = each;
     const { report, request } = stagingOf(node);
     const write = (why: string, value: string | null) =>
-      decide('configure', `Node/${name}`, why, [annotateNode(node, { [marks.stagingRequest]: value })])!;
+      decide('configure', `Node/${name}`, why, [
+        annotateNode(node, { [rollout.driver.requestKeyOf?.(each) ?? marks.stagingRequest]: value }),
+      ])!;
     if (report === undefined || (each.isUpdated && phase === 'Idle'))
       return request?.owner === policy.owner ? write('the node has nothing to stage', null) : undefined;
+    // A standing pool asks another node instead, so agents that return must not all stage at once.
+    if (rollout.driver.isStanding === true && isAsked(node) && isUnanswered(node, now))
+      return write('the agent has not answered the request to stage', requestText(node, policy.owner, now, withdrawn));
     if (!needsSlot(rollout, each) || isAsked(node)) return undefined;
     const starts = rollout.starts();
     if (!starts.toStage?.includes(name)) return undefined;

@@ -176,6 +176,18 @@ describe('a change of the pool', () => {
 describe('the rules', () => {
   const refusal = { code: 'VERSION_REFUSED', cause: 'it would skip 1.34' };
 
+  it.each([
+    ['v1.34.4', false, 'DONE'],
+    ['v1.34.4', true, 'VERSION_REFUSED'],
+    ['v1.35.0', false, 'VERSION_REFUSED'],
+  ])('judge a node with kubelet %s that a pool has updated: %s, as %s', (version, wasUpdated, code) => {
+    const cluster = wasUpdated ? outdated('ab', { paused: false }) : new Cluster('ab');
+    cluster.finish();
+    cluster.review = { errors: [], refusals: { b: { code: 'VERSION_REFUSED', cause: 'it would be downgraded', help: 'raise it' } } };
+    cluster.apply({ kubernetesVersion: '1.34.3' }).patch('a', kubelet('v1.34.3')).patch('b', kubelet(version));
+    expect(cluster.report('a', 'up-to-date').report('b', 'outdated').settle().waitsFor('b')).toBe(code);
+  });
+
   it('keep a refused node in service', () => {
     const cluster = new Cluster('ab').report('ab', 'outdated');
     cluster.review = { errors: [], refusals: { a: refusal } };
@@ -241,12 +253,12 @@ describe('several pools', () => {
     expect(outdated('a', { after: ['typo'] }).conditions()).toBe('Complete=False/OtherPoolFirst Blocked=False');
   });
 
-  it('leave a node that both select alone, and name it', () => {
+  it('leave a node alone whose agent obeys only one, and name it', () => {
     const cluster = new Cluster('ab').report('ab', 'outdated').patch('a', label('gpu', 'yes'));
     cluster.apply({ nodeSelector: { matchLabels: { gpu: 'yes' } } }, 'gpus');
     expect(cluster.finish()).toEqual(['b']);
     for (const pool of cluster.pools.values())
-      expect(findCondition(pool, 'Blocked')?.message).toMatch(/^the pools gpus, metal all select a, so none updates it/);
+      expect(findCondition(pool, 'Blocked')?.message).toMatch(/^the pools gpus, metal all select a, and its agent obeys only one/);
   });
 
   it('hand a node over clean', () => {

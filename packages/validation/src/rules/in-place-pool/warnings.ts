@@ -1,5 +1,13 @@
 // What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of a warning, so the point comes first.
-import { type InPlacePool, type InPlacePoolSpec, type LabelSelector, marks, type Node, parseVersion } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type InPlacePoolSpec,
+  type LabelSelector,
+  marks,
+  type Node,
+  orderVersions,
+  parseVersion,
+} from '@gardener-inplace/api';
 import { isControlPlaneNode, matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
 import type { InPlacePoolState } from './form.js';
 
@@ -105,10 +113,12 @@ export function poolWarnings(state: InPlacePoolState, nodes: readonly Node[], kn
   const matching = nodes.filter(({ metadata }) => matches(nodeSelector, metadata?.labels ?? {}));
   const ofGardener = matching.filter(({ metadata }) => metadata?.labels?.[marks.pool] !== undefined);
   const overlaps = [...others].flatMap(([name, other]) => {
+    const order = orderVersions(pool.spec.kubernetesVersion ?? '', other.spec.kubernetesVersion ?? '');
+    if (!order.ok || order.value === 0) return [];
     const shared = matching.filter((node) => selectsNode(other, node));
-    if (shared.length > 0) return [`spec.nodeSelector: neither this pool nor ${name} updates what both select: ${someNodes(shared)}`];
+    if (shared.length > 0) return [`spec.nodeSelector: ${name} names another version, so neither pool updates ${someNodes(shared)}`];
     return sameContent(nodeSelector, other.spec.nodeSelector)
-      ? [`spec.nodeSelector: ${name} has the same one, so neither pool updates a node`]
+      ? [`spec.nodeSelector: ${name} has the same one and another version, so neither pool updates a node`]
       : [];
   });
   const missing = knowsPools ? (after ?? []).filter((name) => !others.has(name) && name !== pool.metadata?.name) : [];
