@@ -1,5 +1,6 @@
 import { isRecord, marks, resources } from '@gardener-inplace/api';
 import { accessManifests, type ConfigProblem, type ConfigSchema, configTypes, type Manifest } from '@gardener-inplace/kube-runtime';
+import { kubeadmKubeconfig } from './config/kubelet-kubeconfig.js';
 import { readAgentConfig } from './config/read-agent-config.js';
 
 /** The DaemonSet that installs the agent for InPlacePools. */
@@ -8,7 +9,7 @@ export interface InstallerOptions {
   readonly image: string;
   /** Namespace of the DaemonSet. It must allow privileged pods. */
   readonly namespace: string;
-  /** Keys of the agent's config file, except `nodeName`. Default of `kubeconfig`: `/etc/kubernetes/kubelet.conf`. */
+  /** Keys of the agent's config file, except `nodeName`. Default of `kubeconfig`: that of the kubelet on kubeadm, k3s, RKE2, k0s or EKS. */
   readonly config?: Readonly<Record<string, unknown>> | undefined;
   /** Remove the agent instead. Deleting the DaemonSet removes nothing. Default: false. */
   readonly uninstall?: boolean | undefined;
@@ -27,7 +28,7 @@ export const installerSchema: ConfigSchema = configTypes.object(
   ['image', 'namespace'],
 );
 
-const fileOf = (config: object = {}): object => ({ kubeconfig: '/etc/kubernetes/kubelet.conf', ...config, inPlacePools: true });
+const fileOf = (config: object = {}): object => ({ kubeconfig: kubeadmKubeconfig, ...config, inPlacePools: true });
 
 /** The problems of `config`, so that a mistake shows before it reaches every node. */
 export function installerProblems(options: unknown): readonly ConfigProblem[] {

@@ -90,6 +90,8 @@ export interface CommandResult {
   readonly output: string;
   /** Why there is no exit code. */
   readonly problem?: string;
+  /** It was asked to end before it exited, so its exit code may be that of a trap. */
+  readonly wasSignalled?: boolean;
 }
 
 /** What is known of a command that no agent saw to its end. */
@@ -102,7 +104,7 @@ export interface CommandTrace {
 export interface CommandRunner {
   /** Never rejects for what the program does. Rejects with the signal's reason when aborted; the program then keeps running. */
   run(request: CommandRequest, signal: AbortSignal): Promise<CommandResult>;
-  /** Whether a command of that attempt, or a child of it, is alive. */
+  /** Whether a command of that attempt, or a child of it, is alive. A daemon that it has left does not count. */
   isRunning(attempt: string): Promise<boolean>;
   /** Ends what is alive of that attempt. */
   stop(attempt: string): Promise<void>;

@@ -1,11 +1,23 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { open, readdir, readFile, rm, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { mkdir, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
 import { paths } from '../paths.js';
 import type { CommandResult, CommandRunner } from '../ports.js';
 import { longestTimer } from '../settings.js';
 import { belowRoot } from './below-root.js';
-import { canSupervise, readTrace, removeTraceDraft, supervised, unsupervised } from './command-trace.js';
+import { createRelay, cutBack, endOfOutput } from './command-output.js';
+import { processesOf, stopProcesses } from './command-processes.js';
+import {
+  canSupervise,
+  notSynced,
+  readTrace,
+  removeTraceDraft,
+  supervised,
+  syncArguments,
+  systemPath,
+  unsupervised,
+} from './command-trace.js';
+import { execute } from './execute.js';
 import { makeDirectory } from './rooted-files.js';
 
 /** Where `createCommandRunner` finds the OS update command, and how the command survives the agent. */
@@ -21,11 +33,10 @@ export interface CommandRunnerOptions {
   readonly supervise?: boolean;
 }
 
-const outputLimit = 64 * 1024;
-
 /**
- * Runs the OS update command in its own process group, with its output in a file, so that both survive if the agent is killed. A
- * restarted agent finds the process by the attempt id in its environment.
+ * Runs the OS update command in its own session, with the end of its output in a file, so that both survive if the agent is killed. A
+ * restarted agent finds the session again. What the command wrote is synced before it counts as successful. At its deadline it gets SIGTERM,
+ * and ten seconds later SIGKILL. A daemon that it has started is left alone.
  */
 export function createCommandRunner({ root = '/', prefix = [], supervise = canSupervise() }: CommandRunnerOptions = {}): CommandRunner {
   return createRunnerWith(paths, { root, prefix, supervise });
@@ -33,58 +44,101 @@ export function createCommandRunner({ root = '/', prefix = [], supervise = canSu
 
 type RunnerFiles = Readonly<Record<'commandOutput' | 'commandTrace' | 'commandSupervisor', string>>;
 
+interface RunnerOptions extends Required<CommandRunnerOptions> {
+  /** The command changes nothing, so it needs no sync. */
+  readonly isQuestion?: boolean;
+  /** Gets the output, about once a second. Of a flood it gets only the end. */
+  readonly onLine?: (line: string) => void;
+}
+
+type End = Omit<CommandResult, 'output'>;
+
 /** A runner keeps the output and the end of one command, so each kind of command needs files of its own. */
-export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise }: Required<CommandRunnerOptions>): CommandRunner {
+export function createRunnerWith(files: RunnerFiles, { root, prefix, supervise, isQuestion, onLine }: RunnerOptions): CommandRunner {
+  const relay = onLine && createRelay(onLine);
+  const pathOf = (file: string): Promise<string> => belowRoot(root, file, 'itself');
+  const sessionFile = `/run/gardener-inplace-node-agent/${basename(files.commandOutput, '.log')}.session`;
+  async function noteSession(pid: number | undefined, attempt: string): Promise<void> {
+    if (pid === undefined) return;
+    await mkdir(dirname(await pathOf(sessionFile)), { recursive: true });
+    await writeFile(await pathOf(sessionFile), `${pid} ${attempt}`, { mode: 0o600 });
+  }
+  async function sessionOf(attempt: string): Promise<number | undefined> {
+    const [, session, owner] = /^(\d+) (.*)$/s.exec(await readFile(await pathOf(sessionFile), 'utf8').catch(() => '')) ?? [];
+    return owner === attempt ? Number(session) : undefined;
+  }
+  const isRunning = async (attempt: string): Promise<boolean> => (await processesOf(attempt, await sessionOf(attempt))).length > 0;
+  async function outputOf(attempt: string): Promise<string> {
+    const file = await pathOf(files.commandOutput);
+    await relay?.(file, attempt, true);
+    return (await endOfOutput(file)).bytes.toString();
+  }
+  const sync = (): Promise<End> =>
+    execute(['sync'], syncArguments(root), {
+      deadlineMilliseconds: 600_000,
+      environment: { PATH: `${process.env['PATH']}:${systemPath}` },
+    }).then(
+      () => ({ exitCode: 0 }),
+      () => ({ exitCode: undefined, problem: notSynced }),
+    );
+
   return {
     run: async ({ command, args, deadlineMilliseconds, attempt, environment }, signal) => {
       signal.throwIfAborted();
-      const outputFile = await belowRoot(root, files.commandOutput, 'itself');
+      const [outputFile, traceFile] = [await pathOf(files.commandOutput), await pathOf(files.commandTrace)];
+      const located = await locate(root, command);
       await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
       const output = await open(outputFile, 'ax', 0o600);
+      const timers = [setInterval(() => void relay?.(outputFile, attempt, false), 1000)];
+      async function runBehind(supervisor: readonly string[]): Promise<End> {
+        if (supervisor.length === 0) timers.push(setInterval(() => void cutBack(outputFile, output).catch(() => undefined), 20));
+        const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
+        const child = spawn(program, rest, {
+          detached: true,
+          stdio: ['ignore', output.fd, output.fd],
+          env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
+        });
+        const ending = endOf(child, deadlineMilliseconds, signal);
+        await Promise.allSettled([ending, noteSession(child.pid, attempt)]);
+        const end = await ending;
+        if (end !== undefined) return end.exitCode === 0 && supervisor.length === 0 && !isQuestion ? sync() : end;
+        await stopProcesses(attempt, child.pid);
+        // One that has cleared its environment is not found.
+        child.kill('SIGKILL');
+        return { exitCode: undefined, problem: `stopped after ${deadlineMilliseconds / 1000} s` };
+      }
       try {
-        const traceFile = await belowRoot(root, files.commandTrace, 'itself');
-        const scriptFile = await belowRoot(root, files.commandSupervisor, 'itself');
-        const located = await locate(root, command);
-        const runBehind = (supervisor: readonly string[]): Promise<Omit<CommandResult, 'output'>> => {
-          const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
-          const child = spawn(program, rest, {
-            detached: true,
-            stdio: ['ignore', output.fd, output.fd],
-            env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
-          });
-          return endOf(child, deadlineMilliseconds, signal);
-        };
-        let end = await runBehind(supervise ? await supervised(scriptFile, traceFile) : await unsupervised(traceFile, attempt));
+        let end = await runBehind(
+          supervise ? await supervised(await pathOf(files.commandSupervisor), traceFile) : await unsupervised(traceFile, attempt),
+        );
         // The prefix may enter a namespace without this Node.js. If there is no trace, the command never started.
         if (supervise && isNotFound(end) && (await readTrace(traceFile, attempt)) === undefined) {
           await output.truncate();
           end = await runBehind(await unsupervised(traceFile, attempt));
         }
-        // The deadline also applies to children that left the process group.
-        if (end.problem?.startsWith('stopped')) await stop(attempt);
         const seen = end.problem?.startsWith('stopped') ? undefined : (await readTrace(traceFile, attempt))?.result;
-        return { ...(seen ?? end), output: await endOfFile(outputFile) };
+        return { ...(seen ?? end), output: await outputOf(attempt) };
       } finally {
+        for (const timer of timers) clearInterval(timer);
         await output.close();
       }
     },
-    isRunning: async (attempt) => (await processesOf(attempt)).length > 0,
-    stop,
+    isRunning,
+    stop: async (attempt) => stopProcesses(attempt, await sessionOf(attempt)),
     traceOf: async (attempt) => {
-      const traceFile = await belowRoot(root, files.commandTrace, 'itself');
-      if ((await processesOf(attempt)).length === 0) await removeTraceDraft(traceFile);
+      const [traceFile, isAlive] = [await pathOf(files.commandTrace), await isRunning(attempt)];
+      if (!isAlive) await removeTraceDraft(traceFile);
       const trace = await readTrace(traceFile, attempt);
-      if (trace === undefined) return undefined;
-      const end = trace.result;
-      if (end === undefined) return {};
-      return { result: { ...end, output: await endOfFile(await belowRoot(root, files.commandOutput, 'itself')).catch(() => '') } };
+      if (trace?.result !== undefined) return { result: { ...trace.result, output: await outputOf(attempt) } };
+      if (trace !== undefined) await relay?.(await pathOf(files.commandOutput), attempt, !isAlive);
+      return trace;
     },
   };
 }
 
 /** The exit codes with which a launcher reports that it could not start its program. */
-const isNotFound = ({ exitCode }: Omit<CommandResult, 'output'>): boolean => exitCode === 126 || exitCode === 127;
+const isNotFound = ({ exitCode }: End): boolean => exitCode === 126 || exitCode === 127;
 
 const locate = async (root: string, command: string): Promise<string> => {
   if (!command.startsWith('/') || root === '/') return command;
@@ -95,16 +149,10 @@ const locate = async (root: string, command: string): Promise<string> => {
   );
 };
 
-function endOf(child: ChildProcess, deadlineMilliseconds: number, signal: AbortSignal): Promise<Omit<CommandResult, 'output'>> {
+/** Resolves to undefined at the deadline. */
+function endOf(child: ChildProcess, deadlineMilliseconds: number, signal: AbortSignal): Promise<End | undefined> {
   return new Promise((resolve, reject) => {
-    let problem: string | undefined;
-    const deadline = setTimeout(
-      () => {
-        problem = `stopped after ${deadlineMilliseconds / 1000} s`;
-        if (child.pid !== undefined) kill(-child.pid);
-      },
-      Math.min(deadlineMilliseconds, longestTimer),
-    );
+    const deadline = setTimeout(() => settle(() => resolve(undefined)), Math.min(deadlineMilliseconds, longestTimer));
     const settle = (action: () => void): void => {
       clearTimeout(deadline);
       signal.removeEventListener('abort', leave);
@@ -112,51 +160,10 @@ function endOf(child: ChildProcess, deadlineMilliseconds: number, signal: AbortS
     };
     const leave = (): void => settle(() => (child.unref(), reject(signal.reason as Error)));
     signal.addEventListener('abort', leave, { once: true });
+    if (signal.aborted) leave();
     child.once('error', (error) => settle(() => resolve({ exitCode: undefined, problem: error.message })));
     child.once('exit', (code, killedBy) =>
-      settle(() =>
-        resolve(code === null ? { exitCode: undefined, problem: problem ?? `ended by ${killedBy ?? 'a signal'}` } : { exitCode: code }),
-      ),
+      settle(() => resolve(code === null ? { exitCode: undefined, problem: `ended by ${killedBy ?? 'a signal'}` } : { exitCode: code })),
     );
   });
 }
-
-async function endOfFile(path: string): Promise<string> {
-  const file = await open(path, 'r');
-  try {
-    const { size } = await file.stat();
-    const length = Math.min(size, outputLimit);
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, size - length);
-    return buffer.subarray(0, bytesRead).toString('utf8');
-  } finally {
-    await file.close();
-  }
-}
-
-/** Looks again as long as something is found: it may have started others meanwhile. */
-async function stop(attempt: string): Promise<void> {
-  for (let round = 0; round < 10; round += 1) {
-    const pids = await processesOf(attempt);
-    if (pids.length === 0) return;
-    for (const pid of pids) kill(pid);
-  }
-}
-
-/** Ids of the live processes that carry the attempt in their environment. */
-async function processesOf(attempt: string): Promise<readonly number[]> {
-  const entry = `INPLACE_ATTEMPT=${attempt}`;
-  const names = await readdir('/proc').catch(() => []);
-  const pids = names.filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid);
-  const found = await Promise.all(
-    pids.map(async (pid) => (await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => '')).split('\0').includes(entry)),
-  );
-  return pids.filter((_, at) => found[at]).map(Number);
-}
-
-const kill = (pid: number): void => {
-  try {
-    process.kill(pid, 'SIGKILL');
-  } catch {
-    // Already gone, which is what was wanted.
-  }
-};

@@ -6,15 +6,32 @@ import { parseJson } from '@gardener-inplace/api/helpers';
 import type { CommandTrace } from '../ports.js';
 import { replaceFile } from './rooted-files.js';
 
+/** The file with a command's output grows to this size, and is then cut back to its end. */
+export const outputBytes = { most: 1024 * 1024, kept: 64 * 1024 } as const;
+
+/** Where `sync`, `mkfifo` and `cat` are looked for after the command's own PATH. */
+export const systemPath = '/usr/bin:/bin';
+
+/** A directory that stands in for a node has one file system. */
+export const syncArguments = (root: string): readonly string[] => (root === '/' ? [] : ['-f', root]);
+
+export const notSynced = 'what it wrote could not be synced to the disk';
+
 /**
  * Runs the command and records on disk that it started and how it ended, in case the agent dies meanwhile. It ignores the signals of a
- * shutdown, so it also records a command that the reboot ends.
+ * shutdown, so it also records a command that the reboot ends. A success is recorded only after a sync.
+ *
+ * The output passes through a named pipe, because a script cannot open /dev/stderr on the sockets that Node.js calls pipes. A daemon that
+ * keeps the pipe would die at its next write, so `cat` takes the other end over.
  */
 const supervisor = `'use strict';
-const { spawn } = require('node:child_process');
-const { closeSync, fsyncSync, openSync, renameSync, writeSync } = require('node:fs');
+const { spawn, spawnSync } = require('node:child_process');
+const { closeSync, constants, fsyncSync, ftruncateSync, openSync, readSync, renameSync, rmSync, writeSync } = require('node:fs');
+const { Socket } = require('node:net');
 const { dirname } = require('node:path');
 const [file, command, ...args] = process.argv.slice(2);
+const { INPLACE_ATTEMPT: attempt, INPLACE_ROOT: root, PATH } = process.env;
+const env = { PATH: (PATH ? PATH + ':' : '') + '${systemPath}' };
 const synced = (path, flags, write) => {
   const at = openSync(path, flags, 0o600);
   write(at);
@@ -22,12 +39,47 @@ const synced = (path, flags, write) => {
   closeSync(at);
 };
 const note = (what) => {
-  synced(file + '.new', 'w', (at) => writeSync(at, JSON.stringify({ attempt: process.env.INPLACE_ATTEMPT, ...what })));
+  synced(file + '.new', 'w', (at) => writeSync(at, JSON.stringify({ attempt, ...what })));
   renameSync(file + '.new', file);
   synced(dirname(file), 'r', () => {});
 };
+let [size, tail] = [0, Buffer.alloc(0)];
+const keep = (chunk) => {
+  tail = Buffer.concat([tail, chunk]).subarray(-${outputBytes.kept});
+  try {
+    const isFull = (size += chunk.length) > ${outputBytes.most};
+    if (isFull) ftruncateSync(1), (size = tail.length);
+    writeSync(1, isFull ? tail : chunk);
+  } catch {
+    // On a full disk, the journal needs the space more.
+    size = ${outputBytes.most};
+  }
+};
+const pipe = file + '.pipe';
+rmSync(pipe, { force: true });
+const reader = spawnSync('mkfifo', ['-m', '600', pipe], { env }).status === 0 && openSync(pipe, constants.O_RDONLY | constants.O_NONBLOCK);
+const output = reader ? openSync(pipe, 'w') : 1;
+rmSync(pipe, { force: true });
+const stream = reader && new Socket({ fd: reader, writable: false }).on('data', keep).on('error', () => {});
+const finishOutput = () => {
+  try {
+    for (let round = 0; round < 32; round += 1) {
+      const chunk = Buffer.alloc(65536);
+      const length = readSync(reader, chunk);
+      if (length === 0) return;
+      keep(chunk.subarray(0, length));
+    }
+  } catch {}
+  spawn('cat', [], { env, detached: true, stdio: [reader, 'ignore', 'ignore'] }).on('error', () => {});
+};
+const sync = (tries) => {
+  const { status, signal } = spawnSync('sync', root === '/' ? [] : ['-f', root], { env });
+  return status === 0 || (signal !== null && tries > 1 && sync(tries - 1));
+};
 // If the disk is full, the agent still sees the exit status.
 const end = (what, status) => {
+  if (stream && !stream.destroyed) finishOutput();
+  if (!sync(3) && status === 0) [what, status] = [{ problem: '${notSynced}' }, 74];
   try {
     note(what);
   } catch (error) {
@@ -35,11 +87,13 @@ const end = (what, status) => {
   }
   process.exit(status);
 };
-for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => {});
+let wasSignalled;
+for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => (wasSignalled = true));
 note({});
-const child = spawn(command, args, { stdio: 'inherit' });
+const child = spawn(command, args, { stdio: ['ignore', output, output] });
+if (reader) closeSync(output);
 child.once('error', ({ message }) => end({ problem: message }, 127));
-child.once('exit', (code, signal) => (signal === null ? end({ exitCode: code }, code) : end({ problem: 'ended by ' + signal }, 128)));
+child.once('exit', (code, signal) => (signal === null ? end({ exitCode: code, wasSignalled }, code) : end({ problem: 'ended by ' + signal }, 128)));
 `;
 
 const supervisorCommand = 'supervise-os-update';
@@ -82,7 +136,7 @@ export async function unsupervised(traceFile: string, attempt: string): Promise<
 export async function readTrace(file: string, attempt: string): Promise<CommandTrace | undefined> {
   const note = parseJson(await readFile(file, 'utf8').catch(() => ''));
   if (!isRecord(note) || note['attempt'] !== attempt) return undefined;
-  const { exitCode, problem } = note;
-  if (typeof exitCode === 'number') return { result: { exitCode, output: '' } };
+  const { exitCode, problem, wasSignalled } = note;
+  if (typeof exitCode === 'number') return { result: { exitCode, output: '', ...(wasSignalled === true && { wasSignalled }) } };
   return typeof problem === 'string' ? { result: { exitCode: undefined, output: '', problem } } : {};
 }

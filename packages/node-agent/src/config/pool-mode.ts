@@ -3,6 +3,7 @@ import { type ClosableKubeClient, isKubeError, type ProgramContext } from '@gard
 import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { belowRoot } from '../adapters/below-root.js';
 import { createRunnerWith } from '../adapters/command-runner.js';
+import { canSupervise } from '../adapters/command-trace.js';
 import { checkDisk } from '../adapters/disk-check.js';
 import { execute } from '../adapters/execute.js';
 import { createPoolList } from '../adapters/pool-list.js';
@@ -13,20 +14,24 @@ import { readText } from '../journal/files.js';
 import { paths } from '../paths.js';
 import type { PoolPorts } from '../pools/observe.js';
 import { runPoolAgent } from '../pools/pool-agent.js';
+import { errorDetail } from '../problems/error-detail.js';
+import { messageOf } from '../problems/problem.js';
 import { defaultTimeouts } from '../settings.js';
 import { type AgentConfig, defaultHealth } from './agent-config.js';
+import { withKubeconfig } from './kubelet-kubeconfig.js';
 import { openClient } from './ports-from-config.js';
 import type { RunningProgram } from './start-duties.js';
 
-/** The kubelet writes its kubeconfig only when the node joins. Resolves to `undefined` after the signal. */
-export async function awaitClient(context: ProgramContext<AgentConfig>): Promise<ClosableKubeClient | undefined> {
-  const { config, clientOptions, log, signal, defer } = context;
+/** The kubelet writes its kubeconfig only when the node joins. Resolves to nothing after the signal. */
+export async function awaitClient(context: ProgramContext<AgentConfig>): Promise<readonly [ClosableKubeClient, AgentConfig] | []> {
+  const { clientOptions, log, signal, defer } = context;
   let logged: string | undefined;
   while (!signal.aborted) {
+    const config = (await withKubeconfig(context.config)) ?? context.config;
     try {
       const client = await openClient(config, clientOptions);
       defer('client', () => client.close());
-      return client;
+      return [client, config];
     } catch (error) {
       if (!isKubeError(error) || config.server !== undefined) throw error;
       if (error.message !== logged) log.info({ path: config.kubeconfig, detail: error.message }, 'waiting for the kubeconfig');
@@ -34,7 +39,7 @@ export async function awaitClient(context: ProgramContext<AgentConfig>): Promise
       await systemClock.sleep(2 * (config.timeouts.poll ?? defaultTimeouts.poll), signal).catch(() => undefined);
     }
   }
-  return undefined;
+  return [];
 }
 
 /** Obeys InPlacePools until the signal aborts. Calls `restart` if the host's name or kubeconfig changes. */
@@ -60,13 +65,18 @@ function poolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts
   const { root, systemctl = ['systemctl'], commandPrefix = [], kubeletHealthURL } = config;
   const state = dirname(paths.journal);
   const files = { ...paths, commandOutput: `${state}/up-to-date.log`, commandTrace: `${state}/start-of-up-to-date.log` };
+  const onLine = (line: string): void => ports.logger.info({ output: errorDetail(line).slice(0, 2000) }, 'output of the command');
+  const ask = (verb: string) => execute(systemctl, [verb], { deadlineMilliseconds: 60_000, environment: { INPLACE_ROOT: root } });
   return {
     ...ports,
+    commands: createRunnerWith(paths, { root, prefix: commandPrefix, supervise: canSupervise(), onLine }),
     // Below another root, this machine's kubelet is not the node's.
     kubelet: root === '/' || kubeletHealthURL !== undefined ? ports.kubelet : undefined,
-    questions: createRunnerWith(files, { root, prefix: commandPrefix, supervise: false }),
+    questions: createRunnerWith(files, { root, prefix: commandPrefix, supervise: false, isQuestion: true }),
     listPools: createPoolList(client, signal),
-    reboot: async () => void (await execute(systemctl, ['reboot'], { deadlineMilliseconds: 60_000, environment: { INPLACE_ROOT: root } })),
+    reboot: async () => void (await ask('reboot')),
+    // It prints the state, and fails unless that is `running`.
+    isStopping: async () => /\bstopping$/.test((await ask('is-system-running').catch(messageOf)).trim()),
     unlessInstalling: async (work) => {
       const lock = await acquireAgentLock(await belowRoot(root, layout.runtime, 'itself'));
       if (!lock.isHeld) return false;

@@ -56,7 +56,9 @@ const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
 
 const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   nodeName: configTypes.name("Name of this machine's Node. Default: the Node whose label kubernetes.io/hostname is the host name."),
-  kubeconfig: string("Path of the agent's kubeconfig on the node. Set either this or `server`."),
+  kubeconfig: string(
+    "Path of the agent's kubeconfig on the node. Set either this or `server`. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS.",
+  ),
   server: serverUrl('URL of an API server that needs no credentials.'),
   inPlacePools: boolean('Obey InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.'),
   secretName: configTypes.name("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),

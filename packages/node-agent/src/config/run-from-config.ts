@@ -22,9 +22,9 @@ import { type RunningProgram, startDuties, startReporting } from './start-duties
 export async function runFromConfig(context: ProgramContext<AgentConfig>): Promise<void> {
   const { log } = context;
   const isForPools = context.config.inPlacePools === true;
-  const config = isForPools ? context.config : await bootstrap(context);
+  const given = isForPools ? context.config : await bootstrap(context);
   if (context.signal.aborted) return;
-  const client = await (isForPools ? awaitClient(context) : connect(context));
+  const [client, config = given] = isForPools ? await awaitClient(context) : [await connect(context)];
   if (client === undefined) return;
   const { signal, end } = linkedSignal(context.signal);
   const changes = createNotifier();

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { readConfigFile, StartError } from '@gardener-inplace/kube-runtime';
@@ -8,6 +8,7 @@ import { createContainerdImages, removeImageMounts } from '../adapters/container
 import { execute } from '../adapters/execute.js';
 import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from '../config/agent-config.js';
+import { kubeadmKubeconfig, placesOf, withKubeconfig } from '../config/kubelet-kubeconfig.js';
 import { parseAgentConfig, readAgentConfigFile } from '../config/read-agent-config.js';
 import { messageOf } from '../problems/problem.js';
 import { childOf } from './child-process.js';
@@ -67,6 +68,7 @@ export async function runInstaller(command: Command, args: readonly string[], ex
         command === 'uninstall' ? uninstall(target, values.force) : { install, update }[command](target, release),
       );
     if (command === 'update' && !hasPoolUnit) throw notInstalled(poolService.name);
+    if (command !== 'uninstall' && config !== undefined && target.services !== undefined) await requireKubeconfig(config, disk);
     const forPools = { ...target, service: poolService };
     return await locked(disk, TryLater, () =>
       command === 'uninstall' ? uninstallForPools(forPools, values.force) : installForPools(forPools, release),
@@ -79,12 +81,27 @@ export async function runInstaller(command: Command, args: readonly string[], ex
   }
 }
 
+/** An agent without one would wait in silence. A host that kubeadm has yet to join gets its file later. */
+async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
+  const willJoin = (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
+  if ((await withKubeconfig(config)) || (config.kubeconfig === kubeadmKubeconfig && willJoin)) return;
+  throw new StartError('KUBECONFIG_NOT_FOUND', {
+    where: 'kubeconfig',
+    detail: `nothing was installed, because there is no kubeconfig at ${placesOf(config).join(', ')}`,
+    help: "set kubeconfig in the agent's config, or agent.kubeconfig in the chart, to the file of the kubelet's flag --kubeconfig",
+  });
+}
+
 async function installedConfig(command: Command, disk: Disk): Promise<AgentConfig | undefined> {
   if (!(await disk.has(layout.config))) return undefined;
   const installed = readAgentConfigFile(await disk.locate(layout.config));
   // A broken config must not block the way back.
   return command === 'uninstall' ? installed.catch(() => undefined) : installed;
 }
+
+/** With SELinux, systemd starts only a file with the label of a program, which a new /opt/bin lacks. Other hosts have no restorecon. */
+const relabel = (): Promise<unknown> =>
+  execute(['restorecon'], [dirname(layout.executable), layout.executable], { deadlineMilliseconds: 60_000 }).catch(() => undefined);
 
 /** Below another root, this machine's systemd and containerd are never used: only the replacements that a config for that root names. */
 function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Target {
@@ -98,6 +115,7 @@ function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Ta
     disk,
     sleep,
     childOf: root === '/' ? childOf : undefined,
+    relabel: root === '/' ? relabel : undefined,
     leaveNode: isRunning ? () => leaveNode(config) : undefined,
     services: isRunning ? createSystemctl({ root, ...(systemctl && { program: systemctl }) }) : undefined,
     images: isRunning && (root === '/' || ctr) ? images : undefined,

@@ -1,8 +1,10 @@
 import { marks } from '@gardener-inplace/api';
+import { poolView } from '@gardener-inplace/state-machine';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { program } from '../adapters/kubeconfig-access.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from '../config/agent-config.js';
+import { withKubeconfig } from '../config/kubelet-kubeconfig.js';
 import { isFoundByLabel, openClient } from '../config/ports-from-config.js';
 import { messageOf } from '../problems/problem.js';
 
@@ -23,13 +25,14 @@ export const leaveNode = (config: AgentConfig | undefined): Promise<string | und
 async function removeAnnotations(config: AgentConfig | undefined): Promise<void> {
   if (config === undefined) throw new Error('its config cannot be read');
   const [nodeName, findByHostName] = [config.nodeName, isFoundByLabel(config)];
-  const client = await openClient(config, { userAgent: program, fieldManager: program });
+  const client = await openClient((await withKubeconfig(config)) ?? config, { userAgent: program, fieldManager: program });
   try {
     const api = createNodeApi(client, { nodeName, findByHostName, clock: systemClock, signal: AbortSignal.timeout(15_000) });
-    const { labels, annotations } = (await api.getNode())?.metadata ?? {};
+    const node = (await api.getNode()) ?? {};
+    const { labels, annotations } = node.metadata ?? {};
     // A failed attempt tells the controller that the node may be half updated.
     const hasFailed = labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
-    const keys = hasFailed ? notes : [...notes, marks.attempt];
+    const keys = [...notes, ...poolView(node, '').keys, ...(hasFailed ? [] : [marks.attempt])];
     if (keys.some((key) => annotations?.[key] !== undefined))
       await api.patchNode({ metadata: { annotations: Object.fromEntries(keys.map((key) => [key, null])) } });
   } finally {

@@ -17,6 +17,8 @@ export interface Target {
   readonly check: (executable: string, config: string) => Promise<string | undefined>;
   /** Removes the agent's annotations from the Node. Resolves to a warning if it cannot. */
   readonly leaveNode?: (() => Promise<string | undefined>) | undefined;
+  /** Gives the executable its SELinux label. */
+  readonly relabel?: (() => Promise<unknown>) | undefined;
   /** The name of a child of that process. Absent if the machine's processes cannot be seen. */
   readonly childOf?: ((pid: number) => Promise<string | undefined>) | undefined;
   readonly sleep: (milliseconds: number) => Promise<void>;
@@ -33,6 +35,7 @@ export async function switchOver(target: Target, change: () => Promise<void>): P
   for (const path of service.switched) await mirror(disk, path, beside(path, 'previous'));
   try {
     await change();
+    await target.relabel?.();
     await start(target);
     await requireStable(target);
   } catch (error) {

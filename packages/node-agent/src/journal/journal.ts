@@ -2,6 +2,7 @@ import type { Attempt } from '@gardener-inplace/state-machine';
 import type { PodReference } from '../ports.js';
 import type { Plan, UnitCommand } from '../plan/plan.js';
 import type { StepName } from '../steps/step-name.js';
+import type { FailureCodeOf } from '../problems/failure-codes.js';
 
 /** The agent's write-ahead journal. The file is replaced atomically, so an agent that is killed at any point can resume from it. */
 export interface Journal {
@@ -99,15 +100,6 @@ export interface Failure {
 }
 
 /** The cause of a failed update, as a stable code. */
-export type FailureCode =
-  | 'OS_UPDATE_FAILED'
-  | 'OS_UPDATE_RETRIES_EXHAUSTED'
-  | 'OS_ROLLED_BACK'
-  | 'OS_NOT_REBOOTED'
-  | 'KUBELET_UNHEALTHY'
-  | 'KUBELET_WITHOUT_CERTIFICATE'
-  | 'NO_BOOTSTRAP_KUBECONFIG'
-  | 'BAD_KUBECONFIG'
-  | 'STEP_FAILED';
+export type FailureCode = FailureCodeOf<'config'>;
 
 export const emptyJournal: Journal = { format: 1 };

@@ -13,25 +13,39 @@ export interface PoolFacts extends Moment {
   readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'> & Partial<Timeouts>;
   /** Read only if `needsNode`. */
   readonly node?: Node | undefined;
-  /** Of the one pool that selects the node. Read only between runs. */
-  readonly work?: Work | undefined;
-  /** The node is claimed for that work. */
-  readonly isClaimed?: boolean;
-  readonly isPaused?: boolean;
+  /** One for each pool that the node obeys. Read only between runs. */
+  readonly duties?: readonly Duty[];
   /** Node and pools come from consistent reads that were made for this decision. */
   readonly isConfirmed?: boolean;
-  /** The last answer of `upToDate`, unless a run has begun or `apply` was started since. `since` is monotonic. */
-  readonly answer?: { readonly report: HostReport; readonly since: number } | undefined;
+  /** By pool: the last answer of `upToDate`, unless a run has begun or `apply` was started since. */
+  readonly answers: ReadonlyMap<string, Answer>;
   /** What became of the journal's command. `lost`: it is gone without a result. */
   readonly command?: CommandResult | 'running' | 'lost' | undefined;
-  /** Whether /run/reboot-required exists. */
+  /** Whether the host asks for a reboot. */
   readonly isRebootRequired?: boolean;
+  /** Whether a shutdown is scheduled or has begun. Read only while the end of a run is judged. */
+  readonly isGoingDown?: boolean;
   /** Read only while a success is waiting to be reported. */
   readonly kubelet?: KubeletSigns | undefined;
   /** This process's last request to reboot, why it failed, and when it made the first one. */
   readonly rebootRequest?: { readonly since: number; readonly first: number; readonly error?: string } | undefined;
   /** This process has asked whether it may reboot, and has followed the Node since. */
   readonly hasAsked?: boolean | undefined;
+}
+
+export interface Answer {
+  readonly report: HostReport;
+  /** What it printed, ready to end a message. */
+  readonly output: string;
+  /** Monotonic. */
+  readonly since: number;
+}
+
+export interface Duty {
+  readonly work: Work;
+  /** The node is claimed for that work. */
+  readonly isClaimed: boolean;
+  readonly isPaused: boolean;
 }
 
 /** What this process has seen of the kubelet since the update's last step. Times are monotonic. */

@@ -4,7 +4,7 @@ import { object, parseJournal, writeJournal } from '../journal/journal-file.js';
 import { emptyJournal, type Journal, type Order } from '../journal/journal.js';
 import { paths } from '../paths.js';
 import type { Ports } from '../ports.js';
-import type { Work } from './work.js';
+import { poolOf, type Work } from './work.js';
 
 /** The field `pool` of the agent's journal. Each entry is written before the action that it announces. */
 export interface PoolJournal {
@@ -13,8 +13,25 @@ export interface PoolJournal {
   readonly command?: Command | undefined;
   readonly staged?: Staged | undefined;
   readonly success?: Success | undefined;
-  /** What a failed run has left undone. `upToDate` may not show that. */
-  readonly unfinished?: { readonly step: 'apply' | 'reboot'; readonly bootID: string } | undefined;
+  /** What a failed run has left undone. `upToDate` may not show that. Once its pool is gone, any other has to finish it. */
+  readonly unfinished?: { readonly step: 'apply' | 'reboot'; readonly bootID: string; readonly pool?: string | undefined } | undefined;
+  /** The same three for the node's other pools. */
+  readonly others?: readonly Standing[] | undefined;
+}
+
+type Standing = Pick<PoolJournal, 'staged' | 'success' | 'unfinished'>;
+
+/** The journal with the entries of one pool in front. Those of pools that the node no longer obeys are dropped. */
+export function journalFor({ others = [], ...journal }: PoolJournal, pool: string, obeyed: readonly string[]): PoolJournal {
+  const all = [journal, ...others];
+  const heirOf = (owner = ''): string | undefined => (obeyed.includes(owner) ? owner : pool);
+  const standingOf = (name: string): Standing => ({
+    staged: all.map(({ staged }) => staged).find((each) => each && poolOf(each) === name),
+    success: all.map(({ success }) => success).find((each) => each && poolOf(each) === name),
+    unfinished: all.map(({ unfinished }) => unfinished).find((each) => each && heirOf(each.pool) === name),
+  });
+  const kept = obeyed.flatMap((name) => (name === pool ? [] : standingOf(name))).filter((each) => Object.values(each).some(Boolean));
+  return { ...journal, ...standingOf(pool), others: kept.length === 0 ? undefined : kept };
 }
 
 /** A point in time that a correction of the clock does not move. `since` is monotonic, so it counts only within that boot. */
@@ -23,7 +40,7 @@ export interface Moment {
   readonly since: number;
 }
 
-/** `resume` follows a boot that interrupted `apply`. */
+/** `resume` follows the second boot that interrupted `apply`. */
 const steps = ['record', 'ask', 'prepare', 'apply', 'resume', 'reboot', 'verify', 'report'] as const;
 
 /** One update of the drained node. Its moment is the start of the step. */
@@ -33,6 +50,8 @@ export interface PoolRun extends Moment {
   readonly step: (typeof steps)[number];
   /** How often each command has been started. */
   readonly starts: { readonly prepare: number; readonly apply: number };
+  /** A boot has cut `apply` short. */
+  readonly wasCut?: boolean;
   /** The boot in which the last of them was started. */
   readonly changedOn?: string;
   /** The order came with the annotation `marks.reboot`, so a reboot needs the controller's agreement. */
@@ -78,6 +97,11 @@ const work = object(
 const order = object({ claim: string, vocabulary: string, attempt: object({ bootID: string, started: string }) });
 const starts = object({ prepare: number, apply: number });
 const report = object({ revision: string, state: string, at: string });
+const standing = {
+  staged: object({ revision: string, failures: number, at: number }, { detail: string }),
+  success: object({ revision: string, relapses: number }, { at: number }),
+  unfinished: object({ step: { enum: ['apply', 'reboot'] }, bootID: string }, { pool: string }),
+};
 
 const format = defineConfig<PoolJournal>(
   object(
@@ -85,12 +109,11 @@ const format = defineConfig<PoolJournal>(
     {
       run: object(
         { ...moment, work, order, step: { enum: steps }, starts },
-        { report, failure: string, changedOn: string, asksToReboot: { type: 'boolean' } },
+        { report, failure: string, changedOn: string, asksToReboot: { type: 'boolean' }, wasCut: { type: 'boolean' } },
       ),
       command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
-      staged: object({ revision: string, failures: number, at: number }, { detail: string }),
-      success: object({ revision: string, relapses: number }, { at: number }),
-      unfinished: object({ step: { enum: ['apply', 'reboot'] }, bootID: string }),
+      ...standing,
+      others: { type: 'array', items: object({}, standing) },
     },
   ),
 );

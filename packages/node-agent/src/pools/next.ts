@@ -1,50 +1,65 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { type HostReport, hostReportOf, readiness, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { type HostReport, hostReportOf, poolView, readiness, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
 import { stagingBackoff } from '../decide/staging.js';
 import { claimedAt, mayStart, notesPatch, orderOf } from '../orders.js';
-import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
-import type { PoolJournal, PoolRun } from './journal.js';
+import { type Duty, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
+import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
-import { continueRun, followCommand, isUnfinished } from './run.js';
-import { hour, minute, type Work } from './work.js';
+import { continueRun, followCommand, isUnfinished, type PoolFailure } from './run.js';
+import { hour, minute, poolOf, type Work } from './work.js';
 
 /** Decides the next action of an agent that obeys InPlacePools. The result depends only on the given facts. */
-export function decidePoolAction(facts: PoolFacts): PoolAction {
-  const { journal, node, work, answer, since } = facts;
-  if (journal.command !== undefined) return followCommand(facts, journal.command);
-  if (journal.run !== undefined) return continueRun(facts, journal.run);
+export function decidePoolAction(given: PoolFacts): PoolAction {
+  const { journal, node, duties = [], answers } = given;
+  if (journal.command !== undefined) return followCommand(given, journal.command);
+  if (journal.run !== undefined) return continueRun(given, journal.run);
   if (node === undefined) return wait(Infinity);
-  if (work === undefined) return show(node, undefined, undefined) ?? wait(Infinity);
-  const run = orderedRun(facts, node, work);
-  if (run !== undefined) return begin(facts, { ...journal, run });
-  if (answer?.report.revision !== work.revision) return { do: 'ask', work };
-  const report: HostReport =
-    answer.report.state === 'up-to-date' && isUnfinished(facts) ? { ...answer.report, state: 'outdated' } : answer.report;
-  const untilAsking = answer.since + (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) - since;
-  if (untilAsking <= 0) return { do: 'ask', work };
-  const noted = afterAnswer(facts, work, report);
+  const obeyed = duties.map(({ work }) => poolOf(work));
+  const factsFor = (work: Work): PoolFacts => ({ ...given, journal: journalFor(journal, poolOf(work), obeyed) });
+  const claimed = duties.find(({ isClaimed }) => isClaimed)?.work;
+  const run = claimed && orderedRun(factsFor(claimed), node, claimed);
+  if (run !== undefined) return begin(given, { ...factsFor(run.work).journal, run });
+  const unasked = duties.find(({ work }) => answers.get(poolOf(work))?.report.revision !== work.revision);
+  if (unasked !== undefined) return { do: 'ask', work: unasked.work };
+  const pools = duties.map((duty) => stateOf(factsFor(duty.work), poolView(node, poolOf(duty.work), duties.length > 1).node, duty));
+  const noted = pools.find((each) => each.noted !== undefined)?.noted;
   if (noted !== undefined) return save(noted);
   // The controller removes the report of a deleted pool, which the cached list may still have.
-  if (facts.isConfirmed !== true && hostReportOf(node) === undefined) return { do: 'confirm' };
-  const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report);
-  return (
-    show(node, report, staging) ?? (dueIn <= 0 ? begin(facts, withCommand(facts, 'prepare', work)) : wait(Math.min(untilAsking, dueIn)))
-  );
+  if (given.isConfirmed !== true && pools.some(({ isMissing }) => isMissing)) return { do: 'confirm' };
+  const body = notesPatch(node, reportNotes(node, pools, true));
+  if (body !== undefined) return { do: 'patch', body };
+  // Questions come last, or slow ones of several pools would leave no time for anything else.
+  const due = pools.find(({ dueIn }) => dueIn <= 0)?.work;
+  if (due !== undefined) return begin(given, withCommand(factsFor(due), 'prepare', due));
+  const [next] = pools.toSorted((a, b) => a.untilAsking - b.untilAsking);
+  if (next !== undefined && next.untilAsking <= 0) return { do: 'ask', work: next.work };
+  return wait(Math.min(...pools.flatMap(({ untilAsking, dueIn }) => [untilAsking, dueIn])));
+}
+
+/** Where the host stands with one pool that it has answered. Times are in milliseconds from now. */
+function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed }: Duty) {
+  const answer = facts.answers.get(poolOf(work))!;
+  const report: HostReport =
+    answer.report.state === 'up-to-date' && isUnfinished(facts) ? { ...answer.report, state: 'outdated' } : answer.report;
+  // The pool that has claimed the node must not wait for the downloads of another.
+  const isKeptBack = isPaused || (!isClaimed && facts.duties!.some((other) => other.isClaimed));
+  const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report, isKeptBack);
+  return {
+    ...{ pool: poolOf(work), work, report, staging, dueIn },
+    noted: afterAnswer(facts, work, report),
+    isMissing: hostReportOf(node) === undefined,
+    untilAsking: answer.since + (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) - facts.since,
+  };
 }
 
 /** A cached pool may have been changed or deleted since. */
 const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
   isConfirmed === true ? { do: 'begin', journal } : { do: 'confirm' };
 
-function show(node: Node, report: HostReport | undefined, staging: StagingReport | undefined): PoolAction | undefined {
-  const body = notesPatch(node, reportNotes(node, report, staging));
-  return body && { do: 'patch', body };
-}
-
 /** The run that the Node's marks ask for, if any. */
-function orderedRun({ journal, isClaimed, bootID, since, now }: PoolFacts, node: Node, work: Work): PoolRun | undefined {
+function orderedRun({ journal, bootID, since, now }: PoolFacts, node: Node, work: Work): PoolRun | undefined {
   const { ready, result, target, attempt } = readiness(node);
-  if (isClaimed !== true || !ready || result !== undefined || target === undefined) return undefined;
+  if (!ready || result !== undefined || target === undefined) return undefined;
   const run = { work, order: orderOf(node, now, { bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
   const isLost = attempt?.target === target && attempt.ended === undefined && Date.parse(attempt.started) >= claimedAt(node);
   if (isLost) return { ...run, order: { ...run.order, attempt }, step: 'report', failure: lostRun };
@@ -53,10 +68,10 @@ function orderedRun({ journal, isClaimed, bootID, since, now }: PoolFacts, node:
   return { ...run, step: 'record', failure: isLooping ? looping : undefined };
 }
 
-const lostRun = 'JOURNAL_LOST: an update has begun on this node, but the journal does not show how far it came; check the host, then retry';
-const looping =
-  'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; ' +
-  'find out why upToDate exits with 1 again, then retry';
+const lostRun: PoolFailure =
+  'JOURNAL_LOST: an update has begun on this node, but the journal does not show how far it came; check the host, then retry';
+const looping: PoolFailure =
+  'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; find out why upToDate exits with 1 again, then retry';
 
 /** What an answer changes in the journal; undefined if nothing. */
 function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, { state }: HostReport): PoolJournal | undefined {
@@ -72,17 +87,18 @@ function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, 
 
 /** What the Node shows of `prepare`, and in how many milliseconds it is to run. It may harm a node, so it waits for the rollout's request. */
 function stagingFor(
-  { journal: { staged }, now, isPaused }: PoolFacts,
+  { journal: { staged }, now }: PoolFacts,
   node: Node,
   { prepare, revision: checksum }: Work,
   { state }: HostReport,
+  isKeptBack: boolean,
 ): { readonly staging?: StagingReport; readonly dueIn?: number } {
   if (prepare === undefined || state === 'up-to-date') return {};
   if (staged?.failures === 0) return { staging: { state: 'staged', checksum, os: 'begun' } };
   if (node.metadata?.annotations?.[marks.stagingMode] === 'never')
     return { staging: { state: 'skipped', checksum, detail: `${marks.stagingMode} is never` } };
   const isAsked = stagingOf(node).request?.checksum === checksum;
-  const isWanted = state === 'outdated' && isPaused !== true && isAsked;
+  const isWanted = state === 'outdated' && !isKeptBack && isAsked;
   if (staged !== undefined) {
     // No rollout asks a node that shows a failure.
     if (!isAsked) return { staging: { state: 'waiting', checksum, os: 'begun' } };

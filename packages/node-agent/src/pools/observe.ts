@@ -1,13 +1,13 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { assignmentOf } from '@gardener-inplace/state-machine';
 import { currentNode } from '../duties/duty.js';
-import { exists } from '../journal/files.js';
+import { exists, readText } from '../journal/files.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandResult, CommandRunner, Ports } from '../ports.js';
 import { type Problem, ProblemError } from '../problems/problem.js';
 import { type KubeletSigns, needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
-import { wasKilled } from './run.js';
+import { isJudged, wasKilled } from './run.js';
 import { minute, workOf } from './work.js';
 
 export interface PoolList {
@@ -24,6 +24,8 @@ export interface PoolPorts extends Omit<Ports, 'kubelet'> {
   readonly listPools: (from: 'cache' | 'consistent') => Promise<PoolList>;
   /** Asks the init system to reboot. */
   readonly reboot: () => Promise<void>;
+  /** Whether the init system has begun to shut the host down. */
+  readonly isStopping?: () => Promise<boolean>;
   /** Does the work while holding the installer's lock. Resolves to false if an installer has it. */
   readonly unlessInstalling: (work: () => Promise<void>) => Promise<boolean>;
 }
@@ -44,7 +46,7 @@ export interface PoolMemory {
   /** How the journal's command ended, if this process saw it. */
   ended?: CommandResult | undefined;
   kubelet?: KubeletSigns | undefined;
-  answer?: PoolFacts['answer'];
+  answers: PoolFacts['answers'];
   rebootRequest?: PoolFacts['rebootRequest'];
   hasAsked?: boolean;
   /** When the Node was last read, on the monotonic clock. */
@@ -58,8 +60,9 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
   return {
     ...(needsNode(journal, bootID) && (await readCluster(journal, memory, agent))),
     command: journal.command && (await lookAt(journal.command, memory.ended, bootID, ports)),
-    isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await exists(ports.files, '/run/reboot-required')),
-    answer: memory.answer,
+    isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await isRebootRequired(ports)),
+    isGoingDown: journal.run !== undefined && isJudged(journal.run) && (await isGoingDown(ports)),
+    answers: memory.answers,
     rebootRequest: memory.rebootRequest,
     hasAsked: memory.hasAsked,
     journal,
@@ -68,6 +71,16 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
     since: monotonic(ports.clock),
     now: ports.clock.now(),
   };
+}
+
+/** Debian and Ubuntu write the first file, and SUSE the second. */
+const isRebootRequired = async ({ files }: PoolPorts): Promise<boolean> =>
+  (await exists(files, '/run/reboot-required')) || exists(files, '/run/reboot-needed');
+
+/** `shutdown -k` only warns. The file goes when the shutdown begins, so it is read first. @source systemd, logind-dbus.c */
+async function isGoingDown({ files, isStopping }: PoolPorts): Promise<boolean> {
+  const scheduled = await readText(files, '/run/systemd/shutdown/scheduled');
+  return (scheduled !== undefined && !/^MODE=dry-/m.test(scheduled)) || (await isStopping?.()) === true;
 }
 
 /**
@@ -105,12 +118,16 @@ async function readCluster(
     const list = await ports.listPools(read === 'all' ? 'consistent' : 'cache');
     memory.pools = { ...list, until: monotonic(ports.clock) + (24 + 12 * Math.random()) * timeouts.poll };
   }
-  const { pool, revision, isClaimed, selectedBy } = assignmentOf(node, memory.pools.pools);
-  const problem = problemWith(node, selectedBy, memory.pools);
+  const { obeyed = [], selectedBy } = assignmentOf(node, memory.pools.pools);
+  const problem = problemWith(node, selectedBy, obeyed, memory.pools);
   if (problem === undefined) ports.problems?.clear('pools');
   else ports.problems?.report('pools', new ProblemError(problem));
-  if (problem !== undefined || pool === undefined || revision === undefined) return { node };
-  return { node, work: workOf(pool, revision, nodeName), isClaimed, isPaused: pool.spec.paused === true, isConfirmed: read === 'all' };
+  // A pool that cannot be read may name another Kubernetes version.
+  const duties = (problem?.code === 'POOL_UNREADABLE' ? [] : obeyed).map((pool) => {
+    const { revision = '', isClaimed } = assignmentOf(node, [pool]);
+    return { work: workOf(pool, revision, nodeName), isClaimed, isPaused: pool.spec.paused === true };
+  });
+  return { node, duties, isConfirmed: read === 'all' };
 }
 
 async function readKubelet(before: KubeletSigns | undefined, ports: PoolPorts, signal: AbortSignal): Promise<KubeletSigns> {
@@ -121,7 +138,12 @@ async function readKubelet(before: KubeletSigns | undefined, ports: PoolPorts, s
   return { since: before?.since ?? now, first: before?.first ?? latest, latest, health };
 }
 
-function problemWith({ metadata }: Node, selectedBy: readonly string[], { unreadable }: PoolList): Problem | undefined {
+function problemWith(
+  { metadata }: Node,
+  selectedBy: readonly string[],
+  obeyed: readonly InPlacePool[],
+  { unreadable }: PoolList,
+): Problem | undefined {
   const name = selectedBy.find((each) => unreadable.has(each));
   if (name !== undefined)
     return {
@@ -130,11 +152,12 @@ function problemWith({ metadata }: Node, selectedBy: readonly string[], { unread
       detail: unreadable.get(name)!,
       help: 'correct the pool, or upgrade the agent',
     };
-  if (selectedBy.length < 2) return undefined;
+  const refused = selectedBy.filter((each) => !obeyed.some((pool) => pool.metadata?.name === each));
+  if (refused.length === 0) return undefined;
   return {
     code: 'SEVERAL_POOLS',
     place: `Node ${metadata?.name}`,
-    detail: `the InPlacePools ${selectedBy.join(', ')} select this node, so it obeys none`,
-    help: 'change their selectors, or the labels of the node',
+    detail: `the InPlacePools ${refused.join(', ')} name different Kubernetes versions for this node, so it obeys none of them`,
+    help: 'change their versions or selectors, or the labels of the node',
   };
 }

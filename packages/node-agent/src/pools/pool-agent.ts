@@ -3,20 +3,20 @@ import { linkedSignal } from '../linked-signal.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandRequest, CommandResult, CommandRunner } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
-import { isForbidden, messageOf } from '../problems/problem.js';
+import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
 import type { PoolAction, PoolFacts } from './facts.js';
 import { type OpenJournal, openPoolJournal, type PoolJournal } from './journal.js';
 import { decidePoolAction } from './next.js';
 import { observe, type PoolAgent, type PoolMemory } from './observe.js';
-import { reportOf, requestOf } from './work.js';
+import { poolOf, quoted, reportOf, requestOf } from './work.js';
 
-/** Obeys the InPlacePool that selects the node, until the signal aborts. After a crash it resumes from its journal. */
+/** Obeys the InPlacePools that select the node, until the signal aborts. After a crash it resumes from its journal. */
 export async function runPoolAgent(options: PoolAgent): Promise<void> {
   const { signal, end } = linkedSignal(options.signal);
   const agent = { ...options, signal };
   const { ports, timeouts } = agent;
   const notifier = createNotifier();
-  const memory: PoolMemory = {};
+  const memory: PoolMemory = { answers: new Map() };
   let journal: OpenJournal | undefined;
   let failures = 0;
   try {
@@ -67,8 +67,8 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
     case 'ask': {
       const result = await run(ports.questions, requestOf(action.work, 'upToDate', questionId(agent)), agent);
       const report = reportOf(action.work, result, ports.clock.now());
-      if (report.state !== memory.answer?.report.state) ports.logger.info({ ...report }, 'asked the host');
-      memory.answer = { report, since: monotonic(ports.clock) };
+      if (report.state !== memory.answers.get(poolOf(action.work))?.report.state) ports.logger.info({ ...report }, 'asked the host');
+      memory.answers = new Map(memory.answers).set(poolOf(action.work), { report, output: quoted(result), since: monotonic(ports.clock) });
       break;
     }
     case 'stop':
@@ -83,6 +83,7 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
         () => request,
         (error: unknown) => ({ ...request, error: errorDetail(error) }),
       );
+      showRefusal(memory, ports);
       break;
     }
     case 'begin':
@@ -96,6 +97,14 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
   return 0;
 }
 
+function showRefusal({ rebootRequest }: PoolMemory, { problems, logger }: PoolAgent['ports']): void {
+  const detail = rebootRequest?.error;
+  if (detail === undefined) return problems?.clear('reboot');
+  logger.error({ detail }, 'the host refused to reboot; will retry');
+  const help = 'end what blocks it; "systemd-inhibit --list" on the node names the inhibitors';
+  problems?.report('reboot', new ProblemError({ code: 'REBOOT_REFUSED', place: 'systemd', detail, help }));
+}
+
 /** Forgets what the new journal has made stale, and runs the command that it announces. */
 async function afterSave(before: PoolJournal, { run: now, command }: PoolJournal, memory: PoolMemory, agent: PoolAgent): Promise<void> {
   const { commands, logger } = agent.ports;
@@ -103,7 +112,8 @@ async function afterSave(before: PoolJournal, { run: now, command }: PoolJournal
   if (now !== undefined && now.step !== before.run?.step) {
     logger.info({ step: now.step, revision: now.work.revision, failure: now.failure }, 'updating');
     memory.rebootRequest = undefined;
-    if (now.step !== 'report') memory.answer = undefined;
+    showRefusal(memory, agent.ports);
+    if (now.step !== 'report') memory.answers = new Map();
   }
   if (command === undefined) return;
   logger.info({ command: command.name, revision: command.work.revision }, 'running a command');

@@ -1,28 +1,37 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { type HostReport, readiness, readMarks } from '@gardener-inplace/state-machine';
+import { readiness, readMarks } from '@gardener-inplace/state-machine';
 import { dueAtEnd, endPatch, isStanding, precondition, recordPatch, showsAttempt, withNotes } from '../orders.js';
 import type { CommandResult } from '../ports.js';
+import type { FailureCodeOf } from '../problems/failure-codes.js';
 import { defaultTimeouts } from '../settings.js';
-import { type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
+import { otherKubelet } from '../steps/await-node-status.js';
+import { type Answer, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import type { Command, PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
-import { describeEnd } from './work.js';
+import { describeEnd, poolOf } from './work.js';
 
 /** How often a run starts a command that keeps being interrupted. */
 const mostStarts = 3;
 
 /** In units of `timeouts.poll`, which is a second by default. */
-const polls = { askAgain: 5, settle: 30, settleAfterBoot: 120, rebootAgain: 30, shutdown: 30 };
+const polls = { askAgain: 5, settle: 30, settleAfterBoot: 120, rebootAgain: 30, shutdown: 30, network: 10 };
 
 const at = ({ bootID, since }: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolRun => ({ ...run, step, bootID, since });
 
 const goTo = (facts: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolAction => save({ ...facts.journal, run: at(facts, run, step) });
 
-function fail(facts: PoolFacts, run: PoolRun, failure: string): PoolAction {
+export type PoolFailure = `${FailureCodeOf<'pool'>}: ${string}`;
+
+const prefixes = { prepare: 'PREPARE', apply: 'APPLY' } as const;
+
+function fail(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction {
   const { journal, bootID } = facts;
   const { step } = run;
-  const left = step === 'ask' || step === 'prepare' ? journal.unfinished : ({ step: step === 'reboot' ? step : 'apply', bootID } as const);
+  const left =
+    step === 'ask' || step === 'prepare'
+      ? journal.unfinished
+      : ({ step: step === 'reboot' ? step : 'apply', bootID, pool: poolOf(run.work) } as const);
   const unfinished = step === 'verify' || step === 'report' ? undefined : left;
   return goTo({ ...facts, journal: { ...journal, unfinished } }, { ...run, failure }, 'report');
 }
@@ -30,15 +39,26 @@ function fail(facts: PoolFacts, run: PoolRun, failure: string): PoolAction {
 export const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
   unfinished?.step === 'apply' || unfinished?.bootID === bootID;
 
+/** Whether the run has done its work, and may yet succeed. */
+export const isJudged = ({ step, failure }: PoolRun): boolean => failure === undefined && ['resume', 'verify', 'report'].includes(step);
+
+/** `upToDate` may not see what is half done, so `apply` runs again. If a boot ends that run too, `apply` probably reboots by itself. */
+const afterCut = (facts: PoolFacts, run: PoolRun): PoolAction =>
+  goTo(facts, { ...run, wasCut: true }, run.wasCut === true ? 'resume' : 'apply');
+
 /** The next action of a run that has no command running. */
 export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, bootID, timeouts } = facts;
   const { step } = run;
+  const isOpen = isJudged(run) && (step !== 'report' || (node !== undefined && dueAtEnd(node, run.order) === 'result'));
+  // The next boot may fall back to the old system.
+  if (isOpen && step === 'report' && run.bootID !== bootID) return goTo(facts, run, 'verify');
+  if (isOpen && facts.isGoingDown === true && run.bootID === bootID) return awaitShutdown(facts, run);
   if (step === 'record' || step === 'report')
     return node === undefined ? wait(Infinity) : (step === 'record' ? record : deliver)(facts, run, node);
   // Deadlines start again with a boot. A boot is also the only way out of the step `reboot`, so no run reboots twice.
-  if (run.bootID !== bootID)
-    return goTo(facts, run, step === 'reboot' ? 'verify' : step === 'apply' && run.starts.apply > 0 ? 'resume' : step);
+  if (run.bootID !== bootID && step === 'apply' && run.changedOn === run.bootID && run.starts.apply > 0) return afterCut(facts, run);
+  if (run.bootID !== bootID) return goTo(facts, run, step === 'reboot' ? 'verify' : step);
   if (step === 'prepare' || step === 'apply') return start(facts, run, step);
   if (step !== 'reboot') return ask(facts, run);
   const { rebootRequest: request, since } = facts;
@@ -50,6 +70,13 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   const isDue = request === undefined || (request.error !== undefined && since - request.since >= polls.rebootAgain * timeouts.poll);
   if (!isDue) return wait(timeouts.poll);
   return run.asksToReboot === true ? askToReboot(facts, run) : { do: 'reboot' };
+}
+
+function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
+  const { reboot, poll } = facts.timeouts;
+  if (facts.since - run.since < reboot) return wait(poll);
+  const cause = `a shutdown is scheduled or has begun, and the host was not back within ${durationText(reboot)}`;
+  return fail(facts, run, `NOT_REBOOTED: ${cause}; reboot it, or run "shutdown -c", then retry`);
 }
 
 /** Waits without a deadline, but reads the Node often enough for an agreement to be fresh. A person may remove the annotation instead. */
@@ -73,7 +100,8 @@ function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
 
 /** A host that is booting, or whose services have just restarted, gets a while to give the right answer. */
 function ask(facts: PoolFacts, run: PoolRun): PoolAction {
-  const { answer, since, bootID, timeouts } = facts;
+  const { since, bootID, timeouts } = facts;
+  const answer = facts.answers.get(poolOf(run.work));
   if (answer === undefined) return { do: 'ask', work: run.work };
   const { report } = answer;
   const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isUnfinished(facts));
@@ -85,14 +113,14 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
     return pause > 0 ? wait(pause) : { do: 'ask', work: run.work };
   }
   // A half-finished `apply` may also have broken what `upToDate` looks at.
-  return run.step === 'resume' ? start(facts, run, 'apply') : fail(facts, { ...run, report }, wrongAnswer(facts, run, report));
+  return run.step === 'resume' ? start(facts, run, 'apply') : fail(facts, { ...run, report }, wrongAnswer(facts, run, answer));
 }
 
-function wrongAnswer({ bootID }: PoolFacts, { work, order }: PoolRun, { state, detail }: HostReport): string {
+function wrongAnswer({ bootID }: PoolFacts, { work, order }: PoolRun, { report: { state, detail }, output }: Answer): PoolFailure {
   if (state === 'error') return `HOST_STATE_UNKNOWN: ${detail}`;
   const done = [...(work.apply ? ['apply'] : []), ...(bootID === order.attempt.bootID ? [] : ['a reboot'])].join(' and ');
   const when = done === '' ? 'although the pool has no apply and no reboot was required' : `after ${done}`;
-  return `STILL_OUTDATED: upToDate still exits with 1 ${when}; correct the pool or the host, then retry`;
+  return `STILL_OUTDATED: upToDate still exits with 1 ${when}; correct the pool or the host, then retry${output}`;
 }
 
 function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolAction {
@@ -101,14 +129,15 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
   if (name === 'prepare' && (work.prepare === undefined || (staged?.revision === work.revision && staged.failures === 0)))
     return goTo(facts, run, 'apply');
   if (work[name] === undefined) return goTo(facts, run, afterApply(facts, run));
-  // A shutdown ends the command a little before it ends the agent.
-  const pause = run.step === name && starts[name] > 0 ? run.since + polls.shutdown * facts.timeouts.poll - facts.since : 0;
+  // A shutdown ends the command a little before it ends the agent, and after a boot the network takes a moment.
+  const delay = (run.changedOn === facts.bootID ? polls.shutdown : polls.network) * facts.timeouts.poll;
+  const pause = run.step === name && starts[name] > 0 ? run.since + delay - facts.since : 0;
   if (pause > 0) return wait(pause);
   if (starts[name] >= mostStarts)
     return fail(
       facts,
       run,
-      `${name.toUpperCase()}_INTERRUPTED: a signal or a reboot ended ${name} ${mostStarts} times; check the host, then retry`,
+      `${prefixes[name]}_INTERRUPTED: a signal or a reboot ended ${name} ${mostStarts} times; check the host, then retry`,
     );
   const started = { ...at(facts, run, name), changedOn: facts.bootID, starts: { ...starts, [name]: starts[name] + 1 } };
   return save({ ...withCommand(facts, name, work), run: started });
@@ -125,7 +154,13 @@ export const wasKilled = ({ exitCode = 0, problem = '' }: CommandResult): boolea
 export function followCommand(facts: PoolFacts, { name, work, bootID, since }: Command): PoolAction {
   const { command = 'lost', now } = facts;
   if (command === 'running') return facts.since - since >= work.timeout ? { do: 'stop' } : wait(facts.timeouts.poll);
-  const end = command === 'lost' ? { exitCode: undefined, output: '', problem: 'ended by a reboot or a signal' } : command;
+  const hasBooted = bootID !== facts.bootID;
+  const end: CommandResult =
+    command === 'lost' || (command.wasSignalled === true && hasBooted)
+      ? { exitCode: undefined, output: '', problem: 'ended by a reboot or a signal' }
+      : command.wasSignalled === true && facts.since - since >= work.timeout
+        ? { ...command, exitCode: undefined, problem: `stopped after ${work.timeout / 1000} s` }
+        : command;
   const detail = end.exitCode === 0 ? undefined : describeEnd(name, end);
   const { run, staged: before } = facts.journal;
   if (run === undefined) {
@@ -134,10 +169,9 @@ export function followCommand(facts: PoolFacts, { name, work, bootID, since }: C
   }
   const staged = name === 'prepare' && detail === undefined ? { revision: work.revision, failures: 0, at: now } : before;
   const ended = { ...facts, journal: { ...facts.journal, command: undefined, staged } };
-  const hasBooted = bootID !== facts.bootID;
   if (detail === undefined) return goTo(ended, run, name === 'prepare' ? 'apply' : hasBooted ? 'verify' : afterApply(facts, run));
-  if (!wasKilled(end) && !hasBooted) return fail(ended, run, `${name.toUpperCase()}_FAILED: ${detail}`);
-  return goTo(ended, run, hasBooted && name === 'apply' ? 'resume' : name);
+  if (!wasKilled(end) && !hasBooted) return fail(ended, run, `${prefixes[name]}_FAILED: ${detail}`);
+  return hasBooted && name === 'apply' ? afterCut(ended, run) : goTo(ended, run, name);
 }
 
 /** A success waits for the kubelet, and comes with the host's report. */
@@ -150,18 +184,20 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
     return fail(
       facts,
       run,
-      `KUBELET_UNHEALTHY: the kubelet showed no life within ${durationText(kubeletHealth)}: ${silence}; repair it, then retry`,
+      `KUBELET_UNHEALTHY: the kubelet was not back within ${durationText(kubeletHealth)}: ${silence}; repair it, then retry`,
     );
   }
-  const notes = failure === undefined ? reportNotes(node, report) : {};
+  const notes = failure === undefined ? reportNotes(node, [{ pool: poolOf(run.work), report }]) : {};
   const body = endPatch(node, order, facts.now, failure, (result) => withNotes(result, notes));
   return body === undefined ? finish(facts, run) : { do: 'patch', body };
 }
 
 /** Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent node keeps it for 50 seconds. */
-function silenceOf({ kubelet, bootID, since, timeouts }: PoolFacts, run: PoolRun, { status }: Node): string | undefined {
+function silenceOf({ kubelet, bootID, since, timeouts }: PoolFacts, run: PoolRun, node: Node): string | undefined {
+  const [other] = otherKubelet(node, run.work.environment['KUBERNETES_VERSION'] ?? '');
+  if (other !== undefined) return `the Node still shows ${other}`;
   const { first, latest, health } = kubelet!;
-  const shownBoot = bootID === (run.changedOn ?? run.order.attempt.bootID) ? undefined : status?.nodeInfo?.bootID;
+  const shownBoot = bootID === (run.changedOn ?? run.order.attempt.bootID) ? undefined : node.status?.nodeInfo?.bootID;
   if (shownBoot === bootID) return undefined;
   if (latest !== undefined) return latest === first ? 'its Lease was not renewed' : undefined;
   // A kubelet that cannot run answers too, for a moment after each start.
@@ -170,7 +206,10 @@ function silenceOf({ kubelet, bootID, since, timeouts }: PoolFacts, run: PoolRun
 }
 
 /** A failure ends a series of relapses, so that a retry runs. */
-function finish({ journal: { staged, success, unfinished }, now }: PoolFacts, { work: { revision }, failure }: PoolRun): PoolAction {
-  if (failure !== undefined) return save({ staged, unfinished });
-  return save({ success: { revision, at: now, relapses: success?.revision === revision ? success.relapses : 0 } });
+function finish(
+  { journal: { staged, success, unfinished, others }, now }: PoolFacts,
+  { work: { revision }, failure }: PoolRun,
+): PoolAction {
+  if (failure !== undefined) return save({ staged, unfinished, others });
+  return save({ others, success: { revision, at: now, relapses: success?.revision === revision ? success.relapses : 0 } });
 }

@@ -20,7 +20,9 @@ export interface Work {
 }
 
 /** Raise it when `workOf` starts to read another policy key, and give that key's row in state-machine the new level. */
-export const agentLevel = 2;
+export const agentLevel = 3;
+
+export const poolOf = ({ revision }: Pick<Work, 'revision'>): string => revision.split(':')[1] ?? '';
 
 export const minute = 60_000;
 export const hour = 60 * minute;
@@ -59,12 +61,15 @@ export function reportOf({ revision }: Work, result: CommandResult, now: number)
 
 const longestOutput = 700;
 
-/** One bounded line for the Node. URLs are redacted before the output is cut. */
-export function describeEnd(name: string, { exitCode, problem, output }: CommandResult): string {
-  const line = (text: string): string =>
-    errorDetail(text)
-      .replaceAll(/[\p{Cc}\s]+/gu, ' ')
-      .trim();
-  const said = line(output).slice(-longestOutput);
-  return `${name}: ${line(problem ?? `exit status ${exitCode}`).slice(0, 200)}${said === '' ? '' : `, output: ${said}`}`;
-}
+const lineOf = (text: string): string =>
+  errorDetail(text)
+    .replaceAll(/[\p{Cc}\s]+/gu, ' ')
+    .trim();
+
+/** The end of a message. URLs are redacted before the output is cut. Events leave out what follows these words. */
+export const quoted = ({ output }: CommandResult): string =>
+  lineOf(output) === '' ? '' : `, output: ${lineOf(output).slice(-longestOutput)}`;
+
+/** One bounded line for the Node. */
+export const describeEnd = (name: string, result: CommandResult): string =>
+  `${name}: ${lineOf(result.problem ?? `exit status ${result.exitCode}`).slice(0, 200)}${quoted(result)}`;

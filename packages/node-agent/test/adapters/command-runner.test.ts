@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { createRunnerWith } from '../../src/adapters/command-runner.js';
 import {
   type CommandRequest,
   type CommandResult,
@@ -82,6 +83,55 @@ describe('the OS update command', () => {
     await untilGone();
   });
 
+  it('may tidy up at its deadline, and counts as stopped whatever it exits with', async () => {
+    const result = await timeOut(`trap 'sleep 0.3 && echo tidied; exit 0' TERM; touch "$INPLACE_ROOT/begun"; sleep 300 & wait`);
+    expect(result).toEqual({ exitCode: undefined, problem: 'stopped after 3 s', output: 'tidied\n' });
+  });
+
+  it('is killed if it ignores the request to end', async () => {
+    await timeOut(`trap '' TERM; touch "$INPLACE_ROOT/begun"; sleep 300`);
+    expect(await commands.isRunning(`test-${root}`)).toBe(false);
+  }, 60_000);
+
+  it.each([
+    ['a child in its session', '', true],
+    ['a daemon', 'setsid', false],
+  ])('that was killed and has left %s counts as running: %j %s', async (_, launcher, isRunning) => {
+    const wait = (file: string): string => `while [ ! -e ${root}/${file} ]; do sleep 0.02; done`;
+    const lines = `${launcher} sh -c 'touch ${root}/begun; ${wait('go')}; echo late && touch ${root}/alive' & ${wait('begun')}; kill -9 $$`;
+    expect(await commands.run(request(script('update', lines)), signal)).toMatchObject({ problem: 'ended by SIGKILL' });
+    expect(await createCommandRunner({ root }).isRunning(`test-${root}`)).toBe(isRunning);
+    // It survives a write to the output that it has inherited.
+    writeFileSync(join(root, 'go'), '');
+    while (!existsSync(join(root, 'alive'))) await sleep(20);
+  });
+
+  it.each([
+    [0, { exitCode: 0 }],
+    [1, { exitCode: undefined, problem: 'what it wrote could not be synced to the disk' }],
+  ])('has its end recorded after a sync, which exits with %d', async (status, end) => {
+    script('sync', `cat ${root}/written ${root}${paths.commandTrace} > ${root}/synced; exit ${status}`);
+    const environment = { PATH: `${root}/opt:/usr/bin:/bin` };
+    expect(await commands.run(request(script('update', `echo new > ${root}/written`), { environment }), signal)).toMatchObject(end);
+    expect(readFileSync(join(root, 'synced'), 'utf8')).toBe(`new\n{"attempt":"test-${root}"}`);
+  });
+
+  it('keeps at most 1 MiB of output on the disk, and may write to /dev/stderr', async () => {
+    const lines = `head -c 30000000 /dev/zero; wc -c < ${root}${paths.commandOutput} > ${root}/size; echo end > /dev/stderr`;
+    const { exitCode, output } = await commands.run(request(script('loud', lines)), signal);
+    expect([exitCode, output.slice(-4)]).toEqual([0, 'end\n']);
+    expect(Number(readFileSync(join(root, 'size'), 'utf8'))).toBeLessThanOrEqual(2 ** 20);
+  });
+
+  it('passes each line on once, the first while it still runs', async () => {
+    const lines: string[] = [];
+    const onLine = (line: string): void => (lines.push(line), writeFileSync(join(root, 'go'), ''));
+    const runner = createRunnerWith(paths, { root, prefix: [], supervise: true, onLine });
+    await runner.run(request(script('update', `printf 'one\\ntw'; while [ ! -e ${root}/go ]; do sleep 0.02; done; printf o`)), signal);
+    await runner.traceOf?.(`test-${root}`);
+    expect(lines).toEqual(['one', 'two']);
+  });
+
   it('may take longer than a timer can tell', async () => {
     const command = script('update', 'sleep 0.1; exit 0');
     expect(await commands.run(request(command, { deadlineMilliseconds: 2 ** 40 }), signal)).toEqual({ exitCode: 0, output: '' });
@@ -153,6 +203,7 @@ describe('the trace of a command', () => {
   it.each([
     ['ended well', 'echo done', { exitCode: 0, output: 'done\n' }],
     ['ended badly', 'echo "network problems" >&2; exit 3', { exitCode: 3, output: 'network problems\n' }],
+    ['exited in a trap', 'trap "sleep 0.2; exit 0" TERM; kill -TERM 0', { exitCode: 0, output: '', wasSignalled: true }],
     ['was ended with all that ran beside it', 'kill -TERM 0', { exitCode: undefined, output: '', problem: 'ended by SIGTERM' }],
   ])('tells the next agent that it %s', async (_, lines, result) => {
     await leave(`${untilTold}; ${lines}`);
@@ -162,8 +213,8 @@ describe('the trace of a command', () => {
   });
 
   it('tells that it was killed before its end', async () => {
-    await leave('sleep 30');
-    await commands.stop(attempt());
+    await leave(`${untilTold}; kill -KILL 0`);
+    go();
     await untilGone();
     expect(await commands.traceOf?.(attempt())).toEqual({});
   });

@@ -177,6 +177,25 @@ describe('inPlacePools', () => {
     expect([layout.unit, poolService.unit].map((path) => existsSync(join(root, path)))).toEqual([inPlacePools, !inPlacePools]);
   });
 
+  it.each([
+    ['/etc/kubernetes/kubelet.conf', undefined, '/var/lib/rancher/k3s/agent/kubelet.kubeconfig'],
+    ['/etc/kubernetes/kubelet.conf', undefined, '/var/lib/rancher/rke2/agent/kubelet.kubeconfig'],
+    ['/etc/kubernetes/kubelet.conf', undefined, '/var/lib/k0s/kubelet.conf'],
+    ['/etc/kubernetes/kubelet.conf', undefined, '/var/lib/kubelet/kubeconfig'],
+    ['/etc/kubernetes/kubelet.conf', undefined, '/usr/bin/kubeadm'],
+    ['/etc/kubernetes/kubelet.conf', 'KUBECONFIG_NOT_FOUND', '/var/snap/kubelet.config'],
+    ['/etc/misspelt.conf', 'KUBECONFIG_NOT_FOUND', '/var/lib/k0s/kubelet.conf'],
+  ])('with the kubeconfig %s is refused with %s on a running machine that has %s', async (kubeconfig, code, path) => {
+    const { install, root } = prepare((folder) => ({ root: folder, inPlacePools: true, kubeconfig }));
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), '');
+    const refusal = await install().then(
+      () => undefined,
+      (error: { code: string }) => error.code,
+    );
+    expect([refusal, existsSync(join(root, poolService.unit))]).toEqual([code, code === undefined]);
+  });
+
   it('is never installed by update', async () => {
     const { root, config, files } = preparePools(true);
     await expect(runInstaller('update', ['--root', root, '--config', config], 'unused')).rejects.toMatchObject({ code: 'NOT_INSTALLED' });

@@ -20,6 +20,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     isAway: false,
     isInstalling: false,
     hasChildren: false,
+    isStopping: false,
     /** The kubelet's Lease and health endpoint. The latter is no port if it is undefined. */
     renewal: (): string | undefined => undefined,
     isHealthy: (() => true) as (() => boolean) | undefined,
@@ -70,6 +71,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
       const { exitCode, output } = perform('reboot');
       if (exitCode !== 0) throw new Error(output);
     },
+    isStopping: async () => state.isStopping,
     unlessInstalling: async (work) => !state.isInstalling && work().then(() => true),
   };
   const node = (): Node => memory.node()!;

@@ -71,6 +71,18 @@ describe('a success waits for life of the kubelet', () => {
     expect(codeOf(host)).toBe(result);
   });
 
+  it.each([
+    ['v1.34.0', 'KUBELET_UNHEALTHY'],
+    ['v1.34.3+k3s1', 'successful'],
+  ])('a live kubelet that reports %s ends as %s', async (kubeletVersion, result) => {
+    const host = createHost(pool({ kubernetesVersion: 'v1.34.3' }));
+    host.drain();
+    setKubelet(host, { lease: 'renewed' });
+    host.change((node) => ({ ...node, status: { ...node.status, nodeInfo: { kubeletVersion } } }));
+    await host.pass(10);
+    expect(codeOf(host)).toBe(result);
+  });
+
   it('a retry after the repair of the kubelet does not repeat the update', async () => {
     const host = createHost(pool());
     for (const lease of ['stale', 'renewed'] as const) {

@@ -15,7 +15,14 @@ describe('the host report', () => {
   ])('case %# of how upToDate ends', async (result, state, detail) => {
     const host = createHost(pool(), { ask: () => result });
     await host.pass(1);
-    expect(host.report()).toEqual({ revision: revisionOf(pool()), state, detail, at: '2026-01-01T00:00:00.000Z', agentLevel: 2 });
+    expect(host.report()).toEqual({
+      revision: revisionOf(pool()),
+      state,
+      detail,
+      at: '2026-01-01T00:00:00.000Z',
+      agentLevel: 3,
+      heard: '',
+    });
   });
 
   it('is asked for at each interval, and written every six hours', async () => {
@@ -34,12 +41,12 @@ describe('the host report', () => {
     expect(host.report()?.state).toBe('outdated');
   });
 
-  it.each([undefined, 3])('is written again at once if an agent of level %s wrote it', async (agentLevel) => {
+  it.each([undefined, 2, 4])('is written again at once if an agent of level %s wrote it', async (agentLevel) => {
     const host = createHost(pool());
     const report = { revision: revisionOf(pool()), state: 'outdated', at: '2026-01-01T00:00:00.000Z', agentLevel };
     host.change((node) => annotated(node, { [marks.hostReport]: JSON.stringify(report) }));
     await host.pass(1);
-    expect(host.report()).toEqual({ ...report, agentLevel: 2 });
+    expect(host.report()).toEqual({ ...report, agentLevel: 3, heard: '' });
   });
 
   it('stays removed if its pool is deleted, although a cached list still has the pool', async () => {
@@ -51,6 +58,15 @@ describe('the host report', () => {
     expect(host.patches()).toBe(1);
   });
 
+  it('answers a claim at once', async () => {
+    const host = createHost(pool());
+    await host.pass(1);
+    const since = '2026-01-01T00:01:00Z';
+    host.change((node) => annotated(node, { [marks.target]: `${revisionOf(pool())}:1`, [marks.selectedSince]: since }));
+    await host.pass(0.05);
+    expect(host.report()?.heard).toBe(`${revisionOf(pool())}:1@${since}`);
+  });
+
   it('follows a new revision without waiting for the interval', async () => {
     const host = createHost(pool());
     await host.pass(2, () => (host.state.pools = [pool({ target: 'v3' })]));
@@ -60,7 +76,12 @@ describe('the host report', () => {
   const broken = (spec: object) => pool({ upToDate: 'ask', ...spec } as never, 'broken');
   it.each<[string, object[], boolean, string[]]>([
     ['no pool', [], false, []],
-    ['two pools', [pool(), pool({}, 'all')], false, ['SEVERAL_POOLS: the InPlacePools all, workers select this node, so it obeys none']],
+    [
+      'two versions',
+      [pool({ kubernetesVersion: '1.34.3' }), pool({ kubernetesVersion: '1.34.4' }, 'all')],
+      false,
+      ['SEVERAL_POOLS: the InPlacePools all, workers name different Kubernetes versions for this node, so it obeys none of them'],
+    ],
     ['an unreadable pool', [broken({})], false, ['POOL_UNREADABLE: spec.upToDate does not fit the schema']],
     [
       'an unreadable selector',

@@ -7,13 +7,25 @@ import { type Behaviour, createHost, type Host } from './host.js';
 
 const nothing = (): void => undefined;
 const succeed = ({ state }: Host): void => void (state.isCurrent = true);
-const needReboot = ({ memory }: Host): void => void memory.ports.files.write('/run/reboot-required', '', 0o644);
+const write =
+  (path: string, text = '') =>
+  ({ memory }: Host): void =>
+    void memory.ports.files.write(path, text, 0o644);
+const needReboot = write('/run/reboot-required');
+const scheduleFile = '/run/systemd/shutdown/scheduled';
+const schedule = (mode: string) => write(scheduleFile, `USEC=1767225660000000\nWARN_WALL=1\nMODE=${mode}\n`);
 const andThen =
   (...actions: readonly ((host: Host) => void)[]) =>
   (host: Host): void =>
     actions.forEach((action) => action(host));
 const boot = (host: Host): void => host.boot();
 const firstTime = (first: NonNullable<Behaviour['apply']>) => (host: Host) => (host.done.length === 1 ? first : succeed)(host);
+
+function trapAtShutdown(host: Host) {
+  succeed(host);
+  host.memory.reboot('after-the-trap');
+  return { wasSignalled: true };
+}
 
 describe('a run', () => {
   it.each<[string, Partial<InPlacePool['spec']>, Behaviour, string, string]>([
@@ -25,7 +37,24 @@ describe('a run', () => {
     ['reboots if required', { reboot: 'IfRequired' }, { apply: needReboot }, 'apply reboot', 'successful'],
     ['does not reboot unless required', { reboot: 'IfRequired' }, {}, 'apply', 'successful'],
     ['never reboots by default', {}, { apply: andThen(needReboot, succeed) }, 'apply', 'successful'],
-    ['counts a reboot by apply', { reboot: 'Always' }, { apply: andThen(succeed, boot) }, 'apply', 'successful'],
+    ['knows the request of SUSE', { reboot: 'IfRequired' }, { apply: write('/run/reboot-needed') }, 'apply reboot', 'successful'],
+    ['counts the second reboot by apply', { reboot: 'Always' }, { apply: andThen(succeed, boot) }, 'apply apply', 'successful'],
+    [
+      'repeats an apply that was cut, although it looks done',
+      {},
+      { apply: firstTime(andThen(succeed, boot)) },
+      'apply apply',
+      'successful',
+    ],
+    ['reboots after such a repetition', { reboot: 'Always' }, { apply: firstTime(boot) }, 'apply apply reboot', 'successful'],
+    [
+      'fails if a scheduled reboot never comes',
+      {},
+      { apply: andThen(succeed, schedule('reboot')) },
+      'apply',
+      'NOT_REBOOTED: a shutdown is',
+    ],
+    ['ignores a shutdown that only warns', {}, { apply: andThen(succeed, schedule('dry-reboot')) }, 'apply', 'successful'],
     ['repeats apply after a power loss', {}, { apply: firstTime(boot) }, 'apply apply', 'successful'],
     ['repeats apply after a signal', {}, { apply: firstTime(() => ({ exitCode: 143 })) }, 'apply apply', 'successful'],
     ['gives up an apply that always reboots in vain', {}, { apply: boot }, 'apply apply apply', 'APPLY_INTERRUPTED'],
@@ -45,6 +74,15 @@ describe('a run', () => {
     ],
     ['fails with prepare', { prepare: ['prepare'] }, { prepare: () => ({ exitCode: 1 }) }, 'prepare', 'PREPARE_FAILED'],
     ['fails if apply does not help', {}, { apply: nothing }, 'apply', 'STILL_OUTDATED: upToDate still exits with 1 after apply;'],
+    ['quotes why', {}, { ask: () => ({ exitCode: 1, output: 'runs 6.1\n' }) }, 'apply', 'then retry, output: runs 6.1'],
+    [
+      'trusts an apply that has signalled its own group',
+      {},
+      { apply: (host) => (succeed(host), { wasSignalled: true }) },
+      'apply',
+      'successful',
+    ],
+    ['repeats an apply that a shutdown let exit with 0', {}, { apply: firstTime(trapAtShutdown) }, 'apply apply', 'successful'],
     ['reboots only once', { reboot: 'Always' }, { apply: nothing, reboot: boot }, 'apply reboot', 'STILL_OUTDATED'],
     ['fails if the reboot does not come', { reboot: 'Always' }, { reboot: nothing }, 'apply reboot', 'NOT_REBOOTED'],
     [
@@ -61,6 +99,45 @@ describe('a run', () => {
     expect(host.done.join(' ')).toBe(done);
     expect(host.result()).toContain(result);
     if (result === 'successful') expect(host.report()?.state).toBe('up-to-date');
+  });
+
+  it.each([
+    ['is scheduled', true, true, 'successful'],
+    ['is scheduled', false, true, 'successful'],
+    ['is scheduled', true, false, 'STILL_OUTDATED'],
+    ['has begun', true, true, 'successful'],
+  ])('waits for a reboot that %s, with upToDate %s before and %s after it', async (how, before, after, result) => {
+    const goDown = how === 'has begun' ? ({ state }: Host) => void (state.isStopping = true) : schedule('reboot');
+    const host = createHost(pool(), { apply: andThen(goDown, ({ state }) => (state.isCurrent = before)) });
+    host.drain();
+    await host.pass(1.5);
+    expect(host.result()).toBeUndefined();
+    await host.memory.ports.files.remove(scheduleFile);
+    Object.assign(host.state, { isCurrent: after, isStopping: false });
+    host.boot();
+    await host.pass(5);
+    expect([host.done, host.result()?.split(':')[0]]).toEqual([['apply'], result]);
+  });
+
+  it('asks again if the host boots before its success is delivered', async () => {
+    const host = createHost(pool(), { apply: andThen(succeed, ({ state }) => (state.isAway = true)) });
+    host.drain();
+    await host.pass(2);
+    Object.assign(host.state, { isCurrent: false, isAway: false });
+    host.boot();
+    await host.pass(5);
+    expect(host.result()).toContain('STILL_OUTDATED');
+  });
+
+  it('names a refused reboot at once, until the host reboots', async () => {
+    const host = createHost(pool({ reboot: 'Always' }), {
+      reboot: (self) => (self.done.length === 2 ? { exitCode: 1, output: 'inhibited by "backup"' } : boot(self)),
+    });
+    host.drain();
+    await host.pass(0.05);
+    expect(host.problems.current()).toMatchObject([{ code: 'REBOOT_REFUSED', detail: 'inhibited by "backup"' }]);
+    await host.pass(2);
+    expect([host.result(), host.problems.current()]).toEqual(['successful', []]);
   });
 
   it('repeats a killed apply only after its children have ended', async () => {
@@ -157,7 +234,13 @@ describe('a run', () => {
   it.each<[string, (host: Host) => void]>([
     ['the claim is for other commands', (host) => host.drain(pool({ apply: ['other'] }))],
     ['the pool is only in a stale cache', ({ state }) => Object.assign(state, { cached: state.pools, pools: [] })],
-    ['a second pool selects the node', ({ state }) => state.pools.push(pool({}, 'second'))],
+    [
+      'a second pool names another Kubernetes version',
+      (host) => {
+        host.state.pools = [pool({ kubernetesVersion: '1.34.3' }), pool({ kubernetesVersion: '1.34.4' }, 'second')];
+        host.drain(pool({ kubernetesVersion: '1.34.3' }));
+      },
+    ],
     ['the ready mark is of an earlier claim', (host) => host.change((node) => annotated(node, { [marks.readyFor]: 'earlier' }))],
     ['the node was uncordoned', (host) => host.change((node) => ({ ...node, spec: {} }))],
     ['an installer is at work', ({ state }) => (state.isInstalling = true)],

@@ -4,13 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { readSupport, supportFiles, supportProblems } from '@gardener-inplace-tools/upkeep';
 import { run } from '@gardener-inplace/cli';
 import { page } from './markdown.js';
-import { type Generated, type Output, root } from './output.js';
+import { betweenMarkers, type Generated, type Output, root } from './output.js';
 import { chart } from './pages/chart.js';
 import { configuration } from './pages/configuration.js';
 import { kindsOfPool } from './pages/kinds.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
 import { referenceOf } from './reference/reference.js';
+import { importSources } from './schemas/import-sources.js';
 
 function reference(): Generated {
   const { files, problems } = referenceOf(root);
@@ -22,6 +23,15 @@ async function commands(): Promise<Generated> {
   const code = await run(['help', '--markdown'], { stdout: { write: (text) => (help += text) }, stderr: process.stderr, env: {} });
   if (code !== 0) throw new Error(`\`help --markdown\` ended with ${code}`);
   return { outputs: [page('docs/cli.md', 'the commands of packages/cli', [help])] };
+}
+
+async function failures(): Promise<Generated> {
+  const { failureCodes } = (await importSources(join(root, 'packages/node-agent/src/problems'), 'failure-codes.ts')) as {
+    readonly failureCodes: Readonly<Record<string, { readonly mode: string; readonly meaning: string }>>;
+  };
+  const rows = Object.entries(failureCodes).map(([code, { mode, meaning }]) => `| \`${code}\` | ${mode} | ${meaning} |\n`);
+  const text = `\n| Code | Mode | Meaning |\n| --- | --- | --- |\n${rows.join('')}\n`;
+  return { outputs: [{ path: 'docs/troubleshoot.md', place: betweenMarkers('failures'), text }] };
 }
 
 function support(): Generated {
@@ -39,6 +49,7 @@ export const generators = {
   rules,
   'state machine': stateMachine,
   'kinds of pool': kindsOfPool,
+  'failure codes': failures,
   support,
   suites,
   chart,

@@ -11,6 +11,7 @@ const rows: readonly Row[] = [
   ['kill-unit', 'prepare', 'after:command:begin:prepare:1', 'prepare killed:staging prepare ready apply boot successful'],
   ['kill', 'apply', 'after:command:begin:apply:1', 'prepare ready apply killed:apply boot successful'],
   ['kill-unit', 'apply', 'after:command:begin:apply:1', 'prepare ready apply killed:apply apply boot successful'],
+  ['boot-old', 'apply', 'after:command:install:apply:1', 'prepare ready apply boot killed:apply apply boot successful'],
   ['kill', 'applied', 'after:exit:supervisor:2', 'prepare ready apply killed:apply boot successful'],
   ['kill', 'before-reboot', 'before:run:systemctl:reboot:1', 'prepare ready apply killed:reboot boot successful'],
   ['kill', 'reboot-requested', 'after:run:systemctl:reboot:1', 'prepare ready apply killed:reboot boot successful'],

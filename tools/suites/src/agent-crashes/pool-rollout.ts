@@ -34,6 +34,8 @@ export class PoolRollout implements Driver {
   readonly commandRuns = 0;
   reboot: Driver['reboot'];
   #system = firstSystem;
+  /** What `apply` has installed. The next boot finds it only after a sync. */
+  #written = firstSystem;
   #endOutage: (() => void) | undefined;
   #pauseEnd: number | undefined;
   readonly #revision: string;
@@ -63,7 +65,8 @@ export class PoolRollout implements Driver {
     const operation = [verb, ...args].join(' ');
     if (operation === 'run test-systemctl reboot') this.reboot ??= { system: this.#system, at: now + 3000 };
     if (operation === 'command begin prepare') this.events.push('prepare');
-    if (operation === 'command install apply') this.#system = '1.1.0';
+    if (operation === 'command install apply') this.#written = '1.1.0';
+    if (operation === 'sync') this.#system = this.#written;
     if (operation !== 'command begin apply') return;
     this.events.push('apply');
     if (this.twist !== 'outage') return;
@@ -75,6 +78,7 @@ export class PoolRollout implements Driver {
   boot(system: string): void {
     this.events.push('boot');
     this.reboot = undefined;
+    this.#written = this.#system;
     this.machine.disk.cutPower();
     this.machine.host.boot(system, false);
   }

@@ -24,8 +24,15 @@ export interface Outcome {
 
 type Facts = ReadonlyMap<string, string>;
 
+/** What the agent keeps for one boot. */
+const volatile = '/run/gardener-inplace-node-agent';
+
 const factsOfFiles = (tree: Tree): Facts =>
-  new Map([...tree].map(([path, { mode, content }]) => [path, `${mode.toString(8)} ${content ?? 'directory'}`]));
+  new Map(
+    [...tree]
+      .filter(([path]) => !path.startsWith(volatile))
+      .map(([path, { mode, content }]) => [path, `${mode.toString(8)} ${content ?? 'directory'}`]),
+  );
 
 const differingKeys = (a: Facts, b: Facts): readonly string[] =>
   [...new Set([...a.keys(), ...b.keys()])].filter((key) => a.get(key) !== b.get(key));

@@ -72,6 +72,7 @@ export class Host {
 
   #systemctl([verb, ...units]: readonly string[]): Reply {
     if (verb === 'show') return { output: units.map((unit) => this.#show(unit)).join('\n') };
+    if (verb === 'is-system-running') return { output: 'running\n' };
     const [unit = ''] = units;
     this.jobs.push(`${verb} ${unit}`.trim());
     // systemd loads a unit that it does not know yet on demand. A changed one needs a reload.

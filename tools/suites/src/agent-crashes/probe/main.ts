@@ -26,6 +26,8 @@ if (process.argv[1] === settings.probeFile) {
   // Through its interpreter, because the folder may be mounted noexec.
   Object.assign(childProcess, {
     spawn: (command: string, args: string[]) => spawn('/bin/sh', [command, ...args], { stdio: [0, 1, 2, ownChannel] }),
+    // Without the named pipe, the output goes straight to its file.
+    spawnSync: (command: string) => (command === 'sync' ? (ask({ when: 'after', verb: 'sync', args: [] }), { status: 0 }) : { status: 1 }),
   });
   process.on('exit', () => ask({ when: 'after', verb: 'exit', args: ['supervisor'] }));
 }

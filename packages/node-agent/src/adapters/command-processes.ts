@@ -1,0 +1,69 @@
+// The processes of a command, which a restarted agent has to find too. A daemon has left both its parent and the command's session.
+import { readdir, readFile } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** Between SIGTERM and SIGKILL. */
+const graceMilliseconds = 10_000;
+const pollMilliseconds = 50;
+
+interface Process {
+  readonly pid: number;
+  readonly parent: number;
+  readonly session: number;
+  /** Tells it from a later process with the same id. */
+  readonly identity: string;
+  readonly hasAttempt: boolean;
+}
+
+const textOf = (pid: string, file: string): Promise<string> => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
+
+async function liveProcesses(attempt: string): Promise<readonly Process[]> {
+  const pids = (await readdir('/proc').catch(() => [])).filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid);
+  const found: Process[] = [];
+  // One at a time: a node has more processes than the agent may open files.
+  for (const pid of pids) {
+    const stat = await textOf(pid, 'stat');
+    const [state, parent, , session, ...more] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    if (session === undefined || state === 'Z') continue;
+    const hasAttempt = (await textOf(pid, 'environ')).split('\0').includes(`INPLACE_ATTEMPT=${attempt}`);
+    found.push({ pid: Number(pid), parent: Number(parent), session: Number(session), identity: `${pid} ${more[15]}`, hasAttempt });
+  }
+  return found;
+}
+
+/**
+ * The command's session and its descendants. Ids are reused, so the session counts only while one of its processes has the attempt.
+ *
+ * @param session undefined if it was not recorded; then every process with the attempt in its environment counts
+ * @param known the identities of earlier members, which may have lost their parent since
+ */
+export async function processesOf(attempt: string, session: number | undefined, known?: ReadonlySet<string>): Promise<readonly Process[]> {
+  const all = await liveProcesses(attempt);
+  const isOurs = all.some((each) => each.session === session && each.hasAttempt);
+  const isMember = (each: Process): boolean => (session === undefined ? each.hasAttempt : isOurs && each.session === session);
+  const members = new Set(all.filter((each) => isMember(each) || known?.has(each.identity)));
+  for (const { pid } of members) for (const each of all) if (each.parent === pid) members.add(each);
+  return [...members];
+}
+
+/** Sends SIGTERM once, and SIGKILL to what is left after the grace period. What a trap starts to tidy up gets that time too. */
+export async function stopProcesses(attempt: string, session: number | undefined): Promise<void> {
+  const [known, end] = [new Set<string>(), performance.now() + graceMilliseconds];
+  // A process that waits for a dead disk outlasts SIGKILL.
+  for (let [isFirst, kills] = [true, 0]; kills < 10; isFirst = false) {
+    const found = await processesOf(attempt, session, known);
+    if (found.length === 0) return;
+    for (const { identity } of found) known.add(identity);
+    if (performance.now() >= end) kills += 1;
+    if (isFirst || kills > 0) for (const { pid } of found) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
+    await sleep(pollMilliseconds);
+  }
+}
+
+function send(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // Already gone, which is what was wanted.
+  }
+}

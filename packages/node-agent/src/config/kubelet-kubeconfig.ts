@@ -1,0 +1,27 @@
+// Where distributions keep the kubelet's kubeconfig, which an agent for InPlacePools uses.
+import { createRootedFiles } from '../adapters/rooted-files.js';
+import { exists } from '../journal/files.js';
+import type { AgentConfig } from './agent-config.js';
+
+/** The default of the manifests and the chart. */
+export const kubeadmKubeconfig = '/etc/kubernetes/kubelet.conf';
+
+const usual = [
+  kubeadmKubeconfig,
+  '/var/lib/rancher/k3s/agent/kubelet.kubeconfig',
+  '/var/lib/rancher/rke2/agent/kubelet.kubeconfig',
+  '/var/lib/k0s/kubelet.conf',
+  // EKS
+  '/var/lib/kubelet/kubeconfig',
+];
+
+/** The default stands for all the usual places. Any other path means itself. */
+export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly string[] =>
+  inPlacePools === true && kubeconfig === kubeadmKubeconfig ? usual : kubeconfig === undefined ? [] : [kubeconfig];
+
+/** The config with the path that exists on this host. Undefined if it has a `kubeconfig`, and none does. */
+export async function withKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
+  const files = createRootedFiles(config.root);
+  for (const kubeconfig of placesOf(config)) if (await exists(files, kubeconfig)) return { ...config, kubeconfig };
+  return config.kubeconfig === undefined ? config : undefined;
+}
