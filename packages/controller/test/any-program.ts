@@ -123,7 +123,7 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
     if (labels[marks.selected] === undefined || labels[marks.updateResult] !== undefined || pool.outcomes[name] === 'hangs') return;
     if (pool.outcomes[name] === 'fails')
       return putNode(name, { ...labels, [marks.updateResult]: 'failed' }, 'UpdateFailed', {
-        [marks.updateFailedReason]: 'the disk is full',
+        [marks.updateFailedReason]: 'the disk is full, output: token=abc',
       });
     pool.updated.push(name);
     putNode(name, {}, 'UpdateSuccessful');
@@ -139,7 +139,10 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       await pool.annotate(name, { [marks.hostReport]: JSON.stringify({ revision, state, at: now() }) });
     } else if (phase === 'Ready' || (phase === 'Updating' && pool.outcomes[name] !== 'hangs')) {
       const result = pool.outcomes[name] === 'fails' ? 'update-failed' : 'update-succeeded';
-      const next = transitionNode(node, phase === 'Ready' ? 'attempt-started' : result, { now: now(), message: 'the disk is full' });
+      const next = transitionNode(node, phase === 'Ready' ? 'attempt-started' : result, {
+        now: now(),
+        message: 'the disk is full, output: token=abc',
+      });
       if (next.ok && (await sendWrites(next.patches, agent)).applied && phase === 'Ready' && !pool.outcomes[name]) pool.updated.push(name);
     }
   }

@@ -41,6 +41,7 @@ describe.each(programs)('%s', (program) => {
     expect(eventsOf(pool)).toEqual(['RolloutStarted', 'UpdateFailed a', 'RolloutStopped']);
     expect(await pool.gauges()).toEqual(['2 Candidate', '1 Failed', 'stopped', 'needs a person']);
     expect(noteOf('UpdateFailed')?.includes('the disk is full')).toBe(outcome === 'fails');
+    expect(pool.events.map(({ note }) => note).join()).not.toContain('token=');
   });
 
   it('ends without a held node, and starts again once it is released', async () => {

@@ -34,6 +34,9 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
   completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };
 
+/** A command may print a token, and Events are read and exported more widely than Nodes. Both modes of the agent quote it like this. */
+const withoutOutput = (note: string): string => note.replace(/, output: .*/s, '; "kubectl inplace explain" shows its output');
+
 /** A rollout ends without its held nodes, but not with a pause or while a person selects the nodes. */
 export const isOver = ({ state, blocker }: PoolStatus): boolean =>
   state === 'done' || (state === 'held' && blocker?.code !== 'PAUSED' && blocker?.code !== 'MANUAL');
@@ -61,7 +64,8 @@ export function createPoolEvents(pool: string, recorder: EventRecorder, { nodes 
   let lastStatus: PoolStatus | undefined;
   function record(occasion: Occasion, regarding: KubeObject | undefined, note: string, action?: string): void {
     const wording = wordings[occasion];
-    if (wording && regarding) recorder.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note });
+    if (wording && regarding)
+      recorder.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note: withoutOutput(note) });
   }
   // A node that is lost has only its name.
   const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });
