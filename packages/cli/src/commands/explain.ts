@@ -11,7 +11,7 @@ import { shorten } from '../output/sanitize.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
-import { nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
+import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { knownPools, refuseStranded } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
@@ -55,9 +55,16 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
   const named = pools.find(({ pool }) => pool === subject);
   if (named !== undefined)
     return { data: dataOf(named), blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
-  for (const pool of pools) {
-    const report = pool.report.nodes.find(({ node, missingNode = node }) => missingNode === subject);
-    if (report === undefined) continue;
+  // Of several InPlacePools, the one that has come furthest with the node is first.
+  const rankOf = ({ phase, isUpdated }: NodeReport): number => (phase === 'Idle' ? Number(isUpdated) : phase === 'Candidate' ? -1 : -2);
+  const [first, ...others] = pools
+    .flatMap((pool) =>
+      pool.report.nodes.filter(({ node, missingNode = node }) => missingNode === subject).map((report) => ({ pool, report })),
+    )
+    .sort((a, b) => rankOf(a.report) - rankOf(b.report));
+  if (first !== undefined) {
+    const { pool, report } = first;
+    const also = others.map((each) => `  also in pool ${each.pool.pool}: ${each.report.waitsFor}: ${shorten(each.report.detail)}`);
     const next = possibleTransitions(report.phase);
     const warnings = pool.report.warnings.filter(({ nodes, detail }) => nodes?.includes(subject) || detail === pool.doubt?.detail);
     return {
@@ -69,7 +76,7 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
         next,
         ...(warnings.length > 0 && { warnings }),
       },
-      blocks: ({ isWide }) => [[...nodeText(pool, report, isWide ? next : []), ...warnings.map(warningLine)]],
+      blocks: ({ isWide }) => [[...nodeText(pool, report, isWide ? next : []), ...also, ...warnings.map(warningLine)]],
       names: [`node/${subject}`],
     };
   }
@@ -106,8 +113,9 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   ];
 }
 
-function versionLines(textOf: Parameters<typeof versionPhrases>[0], pool: ReportedPool): readonly string[] {
-  const phrases = [...targetPhrases(pool), ...versionPhrases(textOf)];
+function versionLines(textOf: Parameters<typeof versionPhrases>[0], pool: ReportedPool, nodes = pool.report.nodes): readonly string[] {
+  const kernels = kernelsText(nodes);
+  const phrases = [...targetPhrases(pool), ...versionPhrases(textOf), ...(kernels === undefined ? [] : [`kernel ${kernels}`])];
   return phrases.length === 0 ? [] : [`  versions: ${phrases.join('; ')}`];
 }
 
@@ -127,7 +135,7 @@ function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transit
     ...needLines(pool, [report]).map((line) => `  its pool ${line}`),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...stagingOfNode(report).map((line) => `  ${line}`),
-    ...versionLines((part) => nodeVersionText(report, pool, part), pool),
+    ...versionLines((part) => nodeVersionText(report, pool, part), pool, [report]),
     ...(pool.nodeLine ? [`  ${pool.nodeLine(report)}`] : []),
     ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),
     ...(evacuations.length === 0 ? [] : [`  still being moved by their own controllers: ${evacuations.join(', ')}`]),

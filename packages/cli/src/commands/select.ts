@@ -22,9 +22,13 @@ export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
   return withCluster(call, async (cluster) => {
     const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
-    const loaded = narrowPools(await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr), call.flags.pool);
+    const visible = await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr);
+    const loaded = narrowPools(visible, call.flags.pool);
     const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(loaded));
-    const decide = (member: PoolMember) => selectionPatch(member, nowOf(call));
+    const contested = contestedNodes(visible);
+    const unclear = call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
+    if (unclear !== undefined) throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
+    const decide = (member: PoolMember) => selectionPatch(member, nowOf(call), contested.has(member.name));
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
@@ -43,6 +47,12 @@ export async function execute(call: Call): Promise<number> {
 }
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
+
+function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
+  const seen = new Set<string>();
+  const waiting = membersOf(loaded).filter(({ isAuto, phase }) => isAuto === false && (phase === 'Candidate' || phase === 'Selected'));
+  return new Set(waiting.flatMap(({ name }) => (seen.has(name) ? name : (seen.add(name), []))));
+}
 
 /** Whether it is unknown who selects the pool's nodes. */
 const isUnclear = ({ isAuto }: Pool): boolean => isAuto === undefined;

@@ -7,7 +7,7 @@ import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { readLease } from '../conductor/start.js';
 import { writeLine } from '../output/sanitize.js';
-import { knownPools, onlyPool, overlapOf } from '../pools/find-pool.js';
+import { inPlacePoolsOf, knownPools, onlyPool } from '../pools/find-pool.js';
 import { emptyPool, poolOfNodes } from '../pools/kinds/nodes-alone.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -86,10 +86,11 @@ async function decide(
       return { pool, lease, result: pool.setAside(name, decision, { lease, now: cluster.now() }) };
     }),
   );
-  const [found, other] = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
-  const where = `node/${name}`;
-  const overlap = other && overlapOf(loaded, name);
-  if (overlap !== undefined) throw usage(overlap, 'name one with --pool');
+  const known = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
+  // A node counts in each of its InPlacePools, so each gets the decision in turn.
+  const [sharers, where] = [inPlacePoolsOf(loaded, name), `node/${name}`];
+  const open = [...known.filter(({ result }) => !result.ok), ...known.filter(({ result }) => result.ok && result.value), ...known];
+  const [found, other] = known.every(({ pool }) => sharers.includes(pool.name)) ? open.slice(0, 1) : known;
   // A node that is gone is unknown once it counts again.
   if (found === undefined && isChanged) return undefined;
   if (found === undefined) {

@@ -6,7 +6,7 @@ import { needLines, stateOf } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
-import { poolVersionText, unknown } from './versions.js';
+import { kernelsText, poolVersionText, unknown } from './versions.js';
 
 /** One line per pool, then one line per node. Namespaces are shown if there are several. */
 export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {
@@ -16,7 +16,11 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
   const titles = isMixed ? ['NAMESPACE'] : [];
   const hasTarget = pools.some(({ target }) => target !== undefined);
   const target = (pool: ReportedPool): readonly string[] => (hasTarget ? [shorten(pool.target ?? '')] : []);
-  const columns = isWide ? wideColumns.filter((title) => pools.some((pool) => cellOf(pool, title))) : [];
+  // In Gardener's pools, the version of the operating system says which kernel runs.
+  const hasKernel = pools.some((pool) => pool.target !== undefined && kernelsText(pool.report.nodes) !== undefined);
+  const kernel = ({ report }: ReportedPool): readonly string[] => (hasKernel ? [kernelsText(report.nodes) ?? unknown] : []);
+  const isShown = (title: Column): boolean => (title === 'KERNEL' ? hasKernel : pools.some((pool) => cellOf(pool, title)));
+  const columns = isWide ? wideColumns.filter(isShown) : [];
   const poolTable = table(
     [
       ...titles,
@@ -30,9 +34,10 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
       'STATE',
       'KUBELET',
       'OS',
+      ...(hasKernel ? ['KERNEL'] : []),
       ...(hasTarget ? ['TARGET'] : []),
     ],
-    pools.map((pool) => [...space(pool), ...poolCells(pool), ...target(pool)]),
+    pools.map((pool) => [...space(pool), ...poolCells(pool), ...kernel(pool), ...target(pool)]),
   );
   const nodeTable = table(
     [...titles, 'NAME', 'POOL', ...columns, 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
@@ -69,13 +74,14 @@ function poolCells(reported: ReportedPool): readonly (string | number)[] {
 }
 
 /** A column is left out if no pool has a cell for it. */
-const wideColumns = ['ZONE', 'MACHINE', 'KUBELET', 'OS', 'AGENT'] as const;
+const wideColumns = ['ZONE', 'MACHINE', 'KUBELET', 'OS', 'KERNEL', 'AGENT'] as const;
 type Column = (typeof wideColumns)[number];
 
 const commonCells: Partial<Record<Column, (node: NodeReport) => string>> = {
   ZONE: ({ zone }) => zone,
   KUBELET: ({ versions }) => versions?.kubelet ?? unknown,
   OS: ({ versions }) => versions?.os ?? unknown,
+  KERNEL: ({ versions }) => versions?.kernel ?? unknown,
 };
 
 const cellOf = ({ cells }: ReportedPool, title: Column) => ({ ...commonCells, ...cells })[title];

@@ -48,6 +48,12 @@ export function poolVersionText({ target, report: { versions, nodes } }: Reporte
   return changeText(versions?.[part]) ?? (isPending || running.length === 0 ? undefined : listText(running));
 }
 
+/** The kernels that the nodes run; undefined if none reports one. */
+export function kernelsText(nodes: readonly NodeReport[]): string | undefined {
+  const running = [...new Set(nodes.flatMap(({ versions }) => versions?.kernel ?? []))].sort();
+  return running.length === 0 ? undefined : listText(running);
+}
+
 /** The update of an InPlacePool need not change any version, so one without a known target is left out. */
 export function knownChanges({ kubelet, os }: Versions): Versions {
   const known = (change: Versions[Part]): Versions[Part] => (change.to === undefined ? { from: [] } : change);

@@ -121,14 +121,20 @@ export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] => pool
 
 /** Looks nodes up by name, and throws a `Problem` for one that is in none of the pools. */
 export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember {
-  const byName = new Map(membersOf(loaded).map((member) => [member.name, member]));
+  // Of several pools, the one that has work for the node answers, and a manual one before the others.
+  const rankOf = ({ phase, isAuto }: PoolMember): number => (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
+  const byName = new Map(
+    membersOf(loaded)
+      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .map((member) => [member.name, member]),
+  );
   return (name) => {
     const member = byName.get(name);
     if (member !== undefined) return member;
     refuseStranded(loaded, name);
-    const overlap = overlapOf(loaded, name);
-    if (overlap !== undefined)
-      throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: overlap, help: "change the node's labels, or a nodeSelector" });
+    const pools = inPlacePoolsOf(loaded, name);
+    const detail = `the pools ${listed(pools)} select the node, and it obeys none that fits this command`;
+    if (pools.length > 1) throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail, help: `run kubectl inplace explain ${name}` });
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${name}`,
       detail: 'the node is not in an in-place pool',
@@ -137,11 +143,10 @@ export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember 
   };
 }
 
-/** Names the pools if several select the node. */
-export function overlapOf({ objects: { nodes, inPlacePools = [] } }: LoadedPools, name: string): string | undefined {
+/** The names of the InPlacePools that select the node. */
+export function inPlacePoolsOf({ objects: { nodes, inPlacePools = [] } }: LoadedPools, name: string): readonly string[] {
   const node = nodes.find((each) => nameOf(each) === name);
-  const selectedBy = node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
-  return selectedBy.length > 1 ? `the pools ${listed(selectedBy)} select the node, so none of them updates it` : undefined;
+  return node === undefined ? [] : assignmentOf(node, inPlacePools).selectedBy;
 }
 
 /** The failed nodes that a deleted InPlacePool has left behind. */

@@ -1,11 +1,11 @@
 import { type InPlacePool, marks, type Node, parseVersion, type Pod } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { preflight } from '@gardener-inplace/declared-features';
-import { assignmentOf } from '@gardener-inplace/state-machine';
+import { assignmentOf, poolView } from '@gardener-inplace/state-machine';
 
 /** Whether an agent that obeys InPlacePools has reported on the node. That shows even where the pools cannot be read. */
-export const obeysInPlacePools = ({ metadata }: Node): boolean =>
-  metadata?.annotations?.[marks.hostReport] !== undefined && metadata.labels?.[marks.pool] === undefined;
+export const obeysInPlacePools = (node: Node): boolean =>
+  poolView(node, '').keys.some((key) => key.startsWith(marks.hostReport)) && node.metadata?.labels?.[marks.pool] === undefined;
 
 interface Surroundings {
   readonly pool: InPlacePool;
@@ -18,7 +18,7 @@ interface Surroundings {
 export function lostFeatures({ pool, pools, nodes, pods }: Surroundings): readonly string[] {
   const { kubernetesVersion: kubeletVersion = '' } = pool.spec;
   if (!parseVersion(kubeletVersion).ok) return [];
-  const members = nodes.filter((node) => assignmentOf(node, pools).pool === pool).map(nameOf);
+  const members = nodes.filter((node) => assignmentOf(node, pools).obeyed?.includes(pool)).map(nameOf);
   const { refused, ignored, stranded } = preflight({ nodes, pods, change: { nodes: members, kubeletVersion } });
   const names = [...new Set([...refused, ...ignored, ...stranded].map(({ namespace, name }) => `${namespace}/${name}`))];
   const help = `see kubectl inplace features --kubelet-version ${kubeletVersion}`;

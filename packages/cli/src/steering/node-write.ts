@@ -3,7 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { NodePatch } from '@gardener-inplace/state-machine';
 import type { Cluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
-import { indexMembers } from '../pools/find-pool.js';
+import { indexMembers, narrowPools } from '../pools/find-pool.js';
 import type { PoolMember } from '../pools/pool.js';
 
 /** How often a node is looked at again when something else changed it meanwhile; kubelets write every few seconds. */
@@ -34,7 +34,7 @@ export async function writeNode(
       return true;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
-      member = indexMembers(await readVisiblePools(cluster, 'none'))(member.name);
+      member = indexMembers(narrowPools(await readVisiblePools(cluster, 'none'), first.pool.name))(member.name);
     }
   }
 }

@@ -6,9 +6,14 @@ import { Problem } from '../problem/problem.js';
 /**
  * The patch that selects a node. Undefined if it is already selected or being updated.
  *
+ * @param isContested whether another manual pool has an update for it
  * @throws Problem if the node cannot be selected.
  */
-export function selectionPatch({ name, pool, node, phase, isAuto, isUpdated }: PoolMember, now: string): NodePatch | undefined {
+export function selectionPatch(
+  { name, pool, node, phase, isAuto, isUpdated }: PoolMember,
+  now: string,
+  isContested: boolean,
+): NodePatch | undefined {
   const refusal = (code: string, detail: string, help: string): Problem =>
     new Problem(code, { where: `node/${name} of pool ${pool.name}`, detail, help });
   if (isAuto) throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
@@ -24,10 +29,14 @@ export function selectionPatch({ name, pool, node, phase, isAuto, isUpdated }: P
     );
   }
   // A conductor drains a node before it selects it.
-  if (phase !== 'Candidate' && (phase !== 'Draining' || node.metadata?.labels?.[marks.selected] !== undefined)) return undefined;
+  const isRedirected = isContested && phase === 'Selected' && node.metadata?.annotations?.[marks.selectedFor] !== pool.name;
+  if (!isRedirected && phase !== 'Candidate' && (phase !== 'Draining' || node.metadata?.labels?.[marks.selected] !== undefined))
+    return undefined;
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
   if (hold !== undefined)
     throw refusal('HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`, `run kubectl inplace release ${name} first`);
+  const metadata = { labels: { [marks.selected]: 'true' }, annotations: { [marks.selectedFor]: pool.name } };
+  if (isContested) return { subresource: undefined, body: { metadata: { resourceVersion: node.metadata?.resourceVersion, ...metadata } } };
   return encodeEffects(node, ['add selected'], { vocabulary: 'shipped', now, owner: '' });
 }

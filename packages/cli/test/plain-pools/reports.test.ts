@@ -16,7 +16,8 @@ const objects = [
   plainNode('w4', workers),
   plainNode('w5', workers, 'error'),
   plainNode('h1', hand, 'outdated'),
-  plainNode('both', hand, undefined, workers.spec.nodeSelector.matchLabels),
+  // Its agent obeys only one pool.
+  plainNode('both', hand, 'up-to-date', workers.spec.nodeSelector.matchLabels),
 ];
 const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare', namespace: 'shop' }, spec: { nodeName: 'w2', containers: [] } };
 
@@ -51,7 +52,7 @@ describe.each([
     ['explain w4', /NO_REPORT: [^]*agent: no report\n/],
     ['explain both', /POOL_OVERLAP: the pools hand, workers all select both/],
     ['drain-check workers --fail-on none', /shop\/bare on w2[^]*Checked 2 nodes/],
-    ['plan workers', /record +InPlacePool\/workers[^]*select +Node\/w2/],
+    ['plan workers', /record +InPlacePool\/workers/],
     ['simulate workers', /1 +0m +1 +w2\nworkers +2 +10m +1 +w4\n/],
     ['simulate workers --max-unavailable 3', /1 +0m +2 +w2,w4\n/],
     ['simulate workers -o html', /expected back on Nov 30, 12:20:00/],

@@ -12,7 +12,7 @@ const run = (line: string) => landscape.inplace(...line.split(' '));
 const isPaused = (name: string) => (landscape.cluster.store.get(resources.inPlacePools, { name }) as unknown as InPlacePool).spec.paused;
 
 beforeEach(async () => {
-  const shared = plainNode('both', hand, undefined, workers.spec.nodeSelector.matchLabels);
+  const shared = plainNode('both', hand, 'up-to-date', workers.spec.nodeSelector.matchLabels);
   const nodes = [
     plainNode('w1', workers, 'outdated'),
     failedNode('w2', workers),
@@ -42,9 +42,8 @@ it.each([
 it.each([
   ['select w1 --yes', 'the pool selects its nodes automatically'],
   ['select h2 --yes', 'see kubectl inplace explain h2'],
-  ['select both --yes', 'the pools hand, workers select the node'],
+  ['select both --yes', 'see kubectl inplace explain both'],
   ['retry w1 --yes', 'its update did not fail'],
-  ['set-aside both --because repair', 'name one with --pool'],
   ['pause nope', 'available pools: hand, workers'],
   ['roll workers --yes', 'follow the rollout with kubectl inplace status workers --watch'],
   ['roll hand --yes --follow', 'select nodes with kubectl inplace select'],

@@ -32,7 +32,7 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
   expect(await inplace('validate', '-f', file)).toEqual({ code, text: expect.stringContaining(text) });
 });
 
-it.each(['reboot', 'kubeadm'])('the example %s is valid', async (name) => {
+it.each(['reboot', 'kubeadm', 'apt', 'dnf', 'zypper', 'bootc', 'k3s'])('the example %s is valid', async (name) => {
   const { code, text } = await inplace('validate', '-f', join(import.meta.dirname, `../../../../examples/pools/${name}.yaml`));
   expect([code, text.includes('warning')]).toEqual([0, false]);
 });

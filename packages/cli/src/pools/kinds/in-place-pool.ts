@@ -12,6 +12,7 @@ import {
   planInPlacePool,
   type PoolForecast,
   type PoolPolicy,
+  poolView,
   rolloutHistory,
   setAsideWrite,
   type Write,
@@ -39,9 +40,13 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
     ...{ name, namespace: '', advice, isAuto, mayBeConducted: false },
     members: () =>
       objects.nodes.flatMap((node) => {
-        // A node that another pool selects too obeys neither.
-        if (assignmentOf(node, objects.inPlacePools ?? []).pool !== stored) return [];
-        const { phase, marks } = decodeNode(node);
+        const { obeyed = [] } = assignmentOf(node, objects.inPlacePools ?? []);
+        if (!obeyed.includes(stored)) return [];
+        const { phase: shown, marks } = decodeNode(node);
+        // The marks of a shared node may be those of another pool.
+        const isClaimedBy = (other: InPlacePool): boolean => marks.claim?.target.startsWith(`pool:${nameOf(other)}:`) === true;
+        const isNeedless = marks.claim === undefined && obeyed.length > 1 && hostReportOf(poolView(node, name).node)?.state !== 'outdated';
+        const phase = isNeedless || obeyed.some((other) => other !== stored && isClaimedBy(other)) ? 'Idle' : shown;
         return { name: nameOf(node), pool, node, phase, marks, isAuto, target: marks.claim?.target, drainPolicy };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
@@ -99,7 +104,7 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, now: string): PoolFigures
   const report = { budget, ...reportOfPlan(plan, doubt), ...(versions && { versions: knownChanges(versions) }), ...(checks && { checks }) };
   const shown = new Set(nodes.map(({ node }) => node));
   const answers = snapshot.nodes.flatMap((node) => {
-    const found = shown.has(nameOf(node)) ? hostReportOf(node) : undefined;
+    const found = shown.has(nameOf(node)) ? hostReportOf(poolView(node, nameOf(pool)).node) : undefined;
     return found ? [[nameOf(node), { ...found, isCurrent: found.revision === assignmentOf(node, [pool]).revision }] as const] : [];
   });
   const byNode = Object.fromEntries(answers);
