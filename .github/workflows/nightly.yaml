@@ -1,4 +1,4 @@
-# The suites of `npm run verify` that GitHub's runners can run. `real-node` and `image` need cgroup v1 and root.
+# The suites of `npm run verify` that GitHub's runners can run. The others need root.
 name: Nightly
 
 on:

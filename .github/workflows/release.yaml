@@ -27,7 +27,7 @@ jobs:
       contents: read
     uses: ./.github/workflows/ci.yaml
 
-  # `real-node` and `image` need cgroup v1 and root, so they are run by hand first.
+  # The suites that need root are run by hand first.
   verify:
     needs: versions
     strategy:

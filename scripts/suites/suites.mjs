@@ -50,6 +50,15 @@ export const suites = [
     notOnGitHub,
   },
   {
+    name: 'vm',
+    after: 'how `node-agent` runs commands or reboots',
+    command: 'npm run e2e -- vm --require',
+    limit: 35,
+    needs: 'Go',
+    builds: [controlPlane],
+    notOnGitHub: 'root',
+  },
+  {
     name: 'agent-crashes',
     after: 'the steps or the journal of `node-agent`',
     command: 'npm run agent-crashes',

@@ -18,7 +18,7 @@ describe('the arguments of a suite', () => {
   it.each([
     ['e2e', { pattern: undefined, options: { isRequired: false, scenes: [] } }],
     ['e2e manifests simulation --require', { pattern: '^(?:manifests|life|rollout)$', options: { isRequired: true } }],
-    ['e2e power-cut', { pattern: '^(?:real-node)$', options: { scenes: ['power-cut'] } }],
+    ['e2e cut-download', { pattern: '^(?:real-node)$', options: { scenes: ['cut-download'] } }],
     ['server-conformance --only §7.d', { pattern: '§7\\.d' }],
     ['agent-crashes --trace --every-point ca', { atOnce: 1, options: { names: ['ca'], everyPoint: true, trace: true } }],
     ['browser --install', { options: { install: true } }],

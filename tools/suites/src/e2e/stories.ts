@@ -10,6 +10,7 @@ import { prometheusChecks } from './prometheus/suite.js';
 import { realNode } from './real-node/suite.js';
 import { lifeChecks } from './simulation/life/life.js';
 import { rolloutChecks } from './simulation/rollout/rollout.js';
+import { virtualMachines } from './vm/suite.js';
 
 /** One test each. `image` and `real-node` build kubelets and a machine's disk the first time. */
 export const stories: readonly { readonly name: string; readonly story: Story; readonly minutes: number }[] = [
@@ -22,6 +23,7 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'image', story: image, minutes: 60 },
   { name: 'real-node', story: realNode, minutes: 60 },
   { name: 'kubeadm', story: kubeadm, minutes: 60 },
+  { name: 'vm', story: virtualMachines, minutes: 60 },
   { name: 'life', story: lifeChecks, minutes: 20 },
   { name: 'rollout', story: rolloutChecks, minutes: 20 },
 ];

@@ -148,8 +148,9 @@ const upgrade: Scene = async function* (stage) {
   const answer = await stage.apply(skipping).then(() => 'it was accepted', String);
   yield { title: 'the webhook refuses a skipped minor', problems: unless(answer.includes('skip a minor'), answer) };
 
-  const observer = stage.observe();
-  await stage.kubectl('apply', example('kubeadm'));
+  const [before, observer, last] = [boots(stage), stage.observe(), allNodes.at(-1)!];
+  await stage.kubectl('apply', example('kubeadm'), example('reboot'));
+  await on(last, 'touch', '/run/reboot-required');
   const calls = (node: string) => on(node, 'cat', '/var/log/kubeadm-calls.log');
   // The node whose agent reports first goes first.
   const hasCalled = async (node: string): Promise<string> => ((await calls(node)) === '' ? Promise.reject(new Error('not yet')) : node);
@@ -160,7 +161,10 @@ const upgrade: Scene = async function* (stage) {
   // The machines' processes are visible here, and no others.
   await stage.cluster.asAdmin('pkill', '-KILL', '--full', 'bin/gardener-inplace-controller');
   await reaches(stage, 'workers', 'Complete', 1200);
-  const { order, fewestPods } = await observer.stop();
+  await reboot(stage, []);
+  const { order: all, fewestPods } = await observer.stop();
+  const order = all.filter((node) => node !== last);
+  yield equals('the reboot pool does its work beside the upgrade', boots(stage).at(-1), before.at(-1)! + 1);
   const found = await stage.kubectl('get', 'nodes', '--output=jsonpath={.items[*].status.nodeInfo.kubeletVersion}');
   const { serverVersion } = JSON.parse(await stage.kubectl('version', '--output=json')) as { serverVersion: { gitVersion: string } };
   yield equals(
@@ -175,7 +179,7 @@ const upgrade: Scene = async function* (stage) {
     allNodes.map((node) => `upgrade ${node === leader ? 'apply' : 'node'}\n`),
   );
   yield { title: 'the workload stays within its budget', problems: unless(fewestPods >= 3, `only ${fewestPods} pods served`) };
-  await stage.kubectl('delete', example('kubeadm'));
+  await stage.kubectl('delete', example('kubeadm'), example('reboot'));
 };
 
 const installer: Scene = async function* (stage) {

@@ -22,11 +22,11 @@ const program = 'k8s.io/kubernetes/cmd/kubelet';
 
 /** The kubelets that nodes are updated from and to. */
 export async function findKubelets(report: (line: string) => void): Promise<Readonly<Record<keyof typeof modules, Kubelet>>> {
-  return { old: await findKubelet(modules.old, report), new: await findKubelet(modules.new, report) };
+  return { old: await findKubelet('old', report), new: await findKubelet('new', report) };
 }
 
-async function findKubelet(name: string, report: (line: string) => void): Promise<Kubelet> {
-  const folder = fileURLToPath(new URL(`../../../../kubelets/${name}/`, import.meta.url));
+export async function findKubelet(name: keyof typeof modules, report: (line: string) => void): Promise<Kubelet> {
+  const folder = fileURLToPath(new URL(`../../../../kubelets/${modules[name]}/`, import.meta.url));
   const [manifest = '', sums = ''] = await Promise.all(['go.mod', 'go.sum'].map((file) => readFile(join(folder, file), 'utf8')));
   const version = /^\s*(?:require )?k8s\.io\/kubernetes v(\S+)/m.exec(manifest)?.[1];
   if (version === undefined) throw new Error(`${folder}go.mod does not require k8s.io/kubernetes`);

@@ -10,7 +10,7 @@ export const agentUnit = 'gardener-node-agent.service';
 const state = '/var/lib/test-linux';
 
 /** How an update of Test Linux may differ from a smooth one. */
-export type Quirk = 'waits-before-install' | 'waits-before-reboot' | 'outlives-reboot' | 'unbootable' | 'resets-etc';
+export type Quirk = 'waits-before-install' | 'outlives-reboot' | 'resets-etc';
 
 /** Stages a version for the next boot, as systems with two partitions do, and reboots. */
 const updateScript = `#!/bin/sh
@@ -22,7 +22,6 @@ sync runs .
 pause waits-before-install
 printf %s "$1" >staged
 sync staged .
-pause waits-before-reboot
 systemctl reboot
 if [ -e outlives-reboot ]; then sleep 600; fi
 `;
@@ -62,11 +61,11 @@ export async function installSystem(drive: Drive, hostname: string, version: str
   await drive.write(`${state}/staged`, version);
 }
 
-/** The boot loader: switches to the staged version, or falls back to the old one. */
+/** The boot loader: switches to the staged version. */
 export async function chooseSystem(drive: Drive, root: string): Promise<void> {
   const staged = await drive.read(`${state}/staged`);
   await drive.remove(`${state}/staged`);
-  if (staged !== undefined && !(await has(drive, 'unbootable'))) {
+  if (staged !== undefined) {
     if (await has(drive, 'resets-etc')) await resetEtc(drive, root);
     await drive.write('/usr/lib/os-release', `ID=test\nPRETTY_NAME="Test Linux ${staged}"\n`);
   }

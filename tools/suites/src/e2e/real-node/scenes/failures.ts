@@ -1,29 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { marks } from '@gardener-inplace/api';
-import { addQuirk, commandRuns, nextVersion, removeQuirk } from '../pool/operating-system.js';
+import { commandRuns, nextVersion } from '../pool/operating-system.js';
 import { conditionOf, differencesOf, fails, getNode, hasFailed, listNodes, recovers, same, type Scene } from '../stage.js';
-
-/** The new system does not boot, and the boot loader falls back to the old one. */
-export const fallback: Scene = async (stage) => {
-  const { drive } = stage.machine;
-  const old = stage.state().os;
-  const os = nextVersion(old);
-  await addQuirk(drive, 'unbootable');
-  await stage.update({ os });
-  await fails(stage, 'a node that boots its old system has failed', new RegExp(`OS_ROLLED_BACK.*${old} instead of ${os}`));
-  await stage.eventually('it is Ready on the old system, and the command ran once', async () => {
-    const node = await getNode(stage);
-    return [
-      ...same('boot', node.status?.nodeInfo?.bootID, (await stage.machine.run('cat', '/proc/sys/kernel/random/boot_id')).trim()),
-      ...same('Ready', conditionOf(node, 'Ready')?.status, 'True'),
-      ...same('system', node.status?.nodeInfo?.osImage, `Test Linux ${old}`),
-      ...same('runs', await commandRuns(drive, os), 1),
-    ];
-  });
-  await removeQuirk(drive, 'unbootable');
-  await stage.inplace('retry', stage.machine.name, '--yes');
-  await recovers(stage, 'kubectl inplace retry brings it to the new system');
-};
 
 /** The image of the next minor has a kubelet that exits at once. */
 export const brokenKubelet: Scene = async (stage) => {

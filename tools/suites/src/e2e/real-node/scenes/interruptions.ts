@@ -58,23 +58,13 @@ export const kill: Scene = async (stage) => {
   ]);
 };
 
-export const powerCut: Scene = async (stage) => {
+export const cutDownload: Scene = async (stage) => {
   const { machine } = stage;
-  const { drive } = machine;
-  await addQuirk(drive, 'waits-before-install');
   const os = await startUpdate(stage);
-  await drive.write('/unsynced', 'data');
+  await machine.drive.write('/unsynced', 'data');
   await machine.cutPower();
-  stage.check('a power cut loses what was not synced', unless((await drive.read('/unsynced')) !== 'data', 'the file survived'));
-
-  await stage.until('the update resumes after a cut during the download', () => hasReached(drive, 'waits-before-install'));
-  await machine.cutPower();
-  await addQuirk(drive, 'waits-before-reboot');
-  await removeQuirk(drive, 'waits-before-install');
-  await stage.until('the new system is installed', () => hasReached(drive, 'waits-before-reboot'));
-  await machine.cutPower();
-  await settles(stage, 'an update survives cuts during the download, and before and after the new system is installed');
-  stage.check('the command ran again only after the cut that left the old system', same('runs', await commandRuns(drive, os), 2));
+  stage.check('a power cut loses what was not synced', unless((await machine.drive.read('/unsynced')) !== 'data', 'the file survived'));
+  await settles(stage, 'an update survives a cut during the download');
+  stage.check('the command ran once', same('runs', await commandRuns(machine.drive, os), 1));
   await checkNothingLeft(stage);
-  await removeQuirk(drive, 'waits-before-reboot');
 };

@@ -1,9 +1,9 @@
 import type { ClusterPlan } from '../apart.js';
 import type { Scene } from '../stage.js';
 import { containerd, hung, idle } from './duties.js';
-import { brokenKubelet, crashLoop, fallback } from './failures.js';
+import { brokenKubelet, crashLoop } from './failures.js';
 import { executable, takeover } from './installation.js';
-import { kill, powerCut } from './interruptions.js';
+import { cutDownload, kill } from './interruptions.js';
 import { failingUnit, fullDisk, missingImage, missingRight, readOnlyDisk, refusedWatch, slowUnit, tornJournal } from './problems.js';
 import { cutRotation, rotation } from './rotation.js';
 import { staging } from './staging.js';
@@ -11,7 +11,7 @@ import { stockFiles } from './stock-files.js';
 import { endedCommand, reservedCpus, resetEtc, update } from './updates.js';
 
 /**
- * The clusters run side by side and should take about equally long. Each can move to the new kubelet once (`update`, `kill`, `power-cut`,
+ * The clusters run side by side and should take about equally long. Each can move to the new kubelet once (`update`, `kill`, `cut-download`,
  * `staging`) and rotate its credentials once.
  */
 const clusters: readonly { readonly name: string; readonly nodes: number; readonly scenes: Readonly<Record<string, Scene>> }[] = [
@@ -19,14 +19,13 @@ const clusters: readonly { readonly name: string; readonly nodes: number; readon
   {
     name: 'power',
     nodes: 1,
-    scenes: { 'stock-files': stockFiles, 'broken-kubelet': brokenKubelet, 'power-cut': powerCut, 'cut-rotation': cutRotation },
+    scenes: { 'stock-files': stockFiles, 'broken-kubelet': brokenKubelet, 'cut-download': cutDownload, 'cut-rotation': cutRotation },
   },
   {
     name: 'reboots',
     nodes: 1,
     scenes: {
       kill,
-      fallback,
       'ended-command': endedCommand,
       'reset-etc': resetEtc,
       'reserved-cpus': reservedCpus,
