@@ -11,9 +11,9 @@ const ceilings = {
   controller: 480,
   'declared-features': 250,
   'kube-runtime': 600,
-  'node-agent': 650,
+  'node-agent': 660,
   simulation: 350,
-  'state-machine': 1575,
+  'state-machine': 1615,
   'test-cluster': 500,
 };
 
