@@ -11,12 +11,12 @@ const rows: readonly Row[] = [
   ['kill-unit', 'prepare', 'after:command:begin:prepare:1', 'prepare killed:staging prepare ready apply boot successful'],
   ['kill', 'apply', 'after:command:begin:apply:1', 'prepare ready apply killed:apply boot successful'],
   ['kill-unit', 'apply', 'after:command:begin:apply:1', 'prepare ready apply killed:apply apply boot successful'],
-  ['boot-old', 'apply', 'after:command:install:apply:1', 'prepare ready apply boot killed:apply apply boot successful'],
+  ['boot-old', 'apply', 'after:command:install:apply:1', 'prepare ready apply killed:apply apply boot successful'],
   ['kill', 'applied', 'after:exit:supervisor:2', 'prepare ready apply killed:apply boot successful'],
   ['kill', 'before-reboot', 'before:run:systemctl:reboot:1', 'prepare ready apply killed:reboot boot successful'],
   ['kill', 'reboot-requested', 'after:run:systemctl:reboot:1', 'prepare ready apply killed:reboot boot successful'],
   ['kill', 'after-boot', 'after:run:up-to-date:3', 'prepare ready apply boot killed:verify successful'],
-  ['kill', 'reported', 'after:PATCH:/api/v1/nodes/node-1:5', 'prepare ready apply boot successful killed:report'],
+  ['kill', 'reported', 'after:PATCH:/api/v1/nodes/node-1:6', 'prepare ready apply boot successful killed:report'],
 ];
 
 const rowsWithOutage: readonly Row[] = [
@@ -27,7 +27,7 @@ const rowsWithOutage: readonly Row[] = [
 /** An agreement may be old after a crash, so the agent asks again. */
 const rowsWithQuorum: readonly Row[] = [
   ['kill', 'before-asking', 'after:exit:supervisor:2', 'prepare ready apply killed:apply agreed boot successful'],
-  ['kill', 'asked', 'after:PATCH:/api/v1/nodes/node-1:5', 'prepare ready apply killed:reboot agreed boot successful'],
+  ['kill', 'asked', 'after:PATCH:/api/v1/nodes/node-1:6', 'prepare ready apply killed:reboot agreed boot successful'],
   ['kill', 'agreed', 'before:run:systemctl:reboot:1', 'prepare ready apply agreed killed:reboot agreed boot successful'],
 ];
 

@@ -28,8 +28,8 @@ export const seededBugs: readonly SeededBug[] = [
   {
     name: 'command-runs-twice',
     file: 'adapters/command-runner.ts',
-    replace: 'const end = trace.result;',
-    by: 'const end = undefined;',
+    replace: 'if (trace?.result !== undefined) return { result',
+    by: 'if (trace?.result !== undefined) return {};\nif (false) return { result',
     caughtBy: 'system/kill/after:command:begin:1.1.0:1',
     problem: /ran again although its end was known/,
   },
