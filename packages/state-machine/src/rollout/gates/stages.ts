@@ -162,7 +162,7 @@ function turns({ nodes, halt }: Queue, { context, progress }: Observation) {
 
 /** Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for the other. */
 function zones(queue: Queue, { context, progress }: Observation) {
-  const canaries = canaryPlaces(eligible(queue), missingCanaries(context, progress));
+  const canaries = canaryPlaces(context, eligible(queue), missingCanaries(context, progress));
   const zone = currentZone(context, progress, () => eligible(queue).filter(({ node }) => canaries.gate(node) === undefined));
   return { ...sift(queue, (node) => zoneGate(node, zone) ?? canaries.gate(node)), places: canaries.left, stored: { zone } };
 }

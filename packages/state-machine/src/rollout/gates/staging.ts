@@ -1,6 +1,6 @@
 // A node is drained only once its agent has fetched what the update needs. Nodes whose agents report nothing pass every gate here.
 import { marks, type Node } from '@gardener-inplace/api';
-import { answerMilliseconds, askedAt, stagingOf } from '../../node/staging.js';
+import { answerMilliseconds, askedAt, isUnanswered, stagingOf } from '../../node/staging.js';
 import { blocked, hasTrait } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
@@ -48,6 +48,8 @@ function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): Block
   return blocked('STAGING', `${nameOf(node)} stages its update first`, { until: isoTime(asked + answerMilliseconds) });
 }
 
+const limitOf = ({ freeSlots, nodes }: StartContext): number => freeSlots + countOf(nodes, ({ state }) => state === 'updating');
+
 export const isAsked = (node: Node): boolean => askedAt(stagingOf(node)) !== undefined;
 
 /** Whether the command that stages the operating system has run there, or may at any moment. */
@@ -63,8 +65,11 @@ function isExposed(node: Node): boolean {
  * @param waiting the waiting nodes that no person keeps back
  * @param missing how many canaries have yet to start; undefined after the soak
  */
-export function canaryPlaces(waiting: readonly RolloutNode[], missing: number | undefined) {
-  const failed = waiting.filter(({ node }) => stagingOf(node).report?.state === 'failed' && isExposed(node));
+export function canaryPlaces(context: StartContext, waiting: readonly RolloutNode[], missing: number | undefined) {
+  const unproven = waiting.filter(
+    ({ node }) => isExposed(node) && stagingOf(node).report?.state !== 'staged' && !isUnanswered(node, context.now),
+  );
+  const failed = unproven.filter(({ node }) => stagingOf(node).report?.state === 'failed');
   if (failed.length >= mostFailures) {
     const cause = `staging has failed on ${listed(failed.map(({ name }) => name).sort(), 3)}, so no other node is asked`;
     const stop = blocked('STAGING_FAILED', cause, { help: 'fix the cause, or hold those nodes' });
@@ -78,7 +83,9 @@ export function canaryPlaces(waiting: readonly RolloutNode[], missing: number | 
       : blocked('STAGING', `the new operating system is first staged and tried on ${listed(chosen.map(nameOf), 3)}`, {
           help: 'to choose another canary, hold that node',
         });
-  return { left, gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker) };
+  // The order changes while hosts are still answering, and each new first in line would be asked before any has failed.
+  const room = Math.max(mostFailures, 2 * limitOf(context)) - unproven.length;
+  return { left: Math.min(left, room), gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker) };
 }
 
 interface Turn {
@@ -125,6 +132,5 @@ function nextToStage(context: StartContext, { picked, candidates, inOrder }: Tur
   });
   const unasked = open.filter((node) => !isExposed(node) && !names.has(nameOf(node)));
   if (unasked.length === 0) return [];
-  const limit = context.freeSlots + countOf(context.nodes, ({ state }) => state === 'updating');
-  return inOrder(unasked).slice(0, Math.max(0, limit - (open.length - unasked.length)));
+  return inOrder(unasked).slice(0, Math.max(0, limitOf(context) - (open.length - unasked.length)));
 }

@@ -73,3 +73,10 @@ it.each([
     updated ? 'DONE' : 'STAGING_FAILED',
   ]);
 });
+
+it('asks only three hosts to prepare, although each that answers becomes the first in line', () => {
+  const cluster = new Cluster('abcdef');
+  for (const name of 'fedcba') stage(cluster.report(name, 'outdated'), name, 'waiting').settle();
+  expect(asked(cluster)).toBe('def');
+  expect(asked(stage(cluster, 'def', 'failed').settle())).toBe('');
+});
