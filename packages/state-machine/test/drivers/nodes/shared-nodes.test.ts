@@ -39,7 +39,7 @@ class Shared extends Cluster {
 
   claimOn = (name: string): string | undefined => decodeNode(this.node(name)).marks.claim?.target.split(':')[1];
 
-  /** The agent runs what it is told to, in a minute. */
+  /** The agent finishes its update in a minute. */
   run(name: string, patch: object = {}): this {
     const job = `${this.claimOn(name)}/${name}`;
     this.event(name, 'attempt-started').minute += 1;
