@@ -3,17 +3,17 @@ import { execFileSync } from 'node:child_process';
 /** Largest unpacked size in kB, of one package or of several together. Raise one only for a reason that users would accept. */
 const ceilings = {
   // What a dashboard installs to check Shoots.
-  'api + validation + worker-pool': 2200,
+  'api + validation + worker-pool': 2210,
   admission: 250,
   'admission-handlers': 80,
   // With everything that it uses inside.
   cli: 4800,
-  controller: 480,
+  controller: 500,
   'declared-features': 250,
   'kube-runtime': 600,
   'node-agent': 660,
   simulation: 350,
-  'state-machine': 1615,
+  'state-machine': 1625,
   'test-cluster': 500,
 };
 

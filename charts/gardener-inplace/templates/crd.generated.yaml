@@ -6,6 +6,8 @@ metadata:
   name: inplacepools.inplace.gardener.cloud
   annotations:
     helm.sh/resource-policy: keep
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 spec:
   group: inplace.gardener.cloud
   names:
@@ -282,31 +284,34 @@ spec:
                         type: string
                         pattern: ^\d{4}-\d\d-\d\d(.+\d{4}-\d\d-\d\d)?$
                     expectedNodeDuration:
-                      minimum: 0
-                      maximum: 0
                       description: "Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     canary:
                       minimum: 0
                       maximum: 100
                       description: "Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`."
                       type: integer
                     soak:
-                      minimum: 0
-                      maximum: 0
                       description: "How long the updated canaries must stay healthy before other nodes start. Default: `0s`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     pauseBetweenWaves:
-                      minimum: 0
-                      maximum: 0
                       description: "Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     stopAfterFailures:
                       minimum: 1
                       maximum: 9007199254740991
@@ -316,22 +321,24 @@ spec:
                       description: "Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`."
                       type: boolean
                     podHoldTimeout:
-                      minimum: 0
-                      maximum: 0
                       description: "How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. The marks of the cluster autoscaler and Karpenter count for InPlacePools and the conductor, and elsewhere only if this is set. Default: `1h`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     compareWithBaseline:
                       description: "Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a static or DaemonSet pod that is not ready. Default: `true`."
                       type: boolean
                     recoveryTimeout:
-                      minimum: 0
-                      maximum: 0
                       description: "How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     mayChange:
                       maxItems: 100
                       description: "Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a prefix. Default: none."
@@ -362,10 +369,18 @@ spec:
                             description: "Before a node starts, after it, or both. Default: both."
                             type: string
                           url:
-                            description: "The address to request. $(NODE) and $(POOL) are replaced. Default: the key url of the credentials."
+                            description: "The address to request. Variables such as $(NODE_NAME) are replaced. Default: the key url of the credentials."
                             maxLength: 5000
                             type: string
                             pattern: ^https?://[^\s/?#@\\]{1,300}([/?]\S{0,})?$
+                          headers:
+                            maxProperties: 20
+                            description: More headers of the request. Credentials belong in secret.
+                            type: object
+                            additionalProperties:
+                              maxLength: 5000
+                              type: string
+                              pattern: ^[ -~]{0,1000}$
                           command:
                             maxItems: 100
                             minItems: 1
@@ -397,8 +412,8 @@ spec:
                             pattern: ^\s{0,100}\S[\s\S]{0,}$
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
-                          - rule: "size(dyn(self)) == ((((has(dyn(self).name) ? 1 : 0) + (has(dyn(self).when) ? 1 : 0)) + ((has(dyn(self).url) ? 1 : 0) + (has(dyn(self).command) ? 1 : 0))) + (((has(dyn(self).secret) ? 1 : 0) + (has(dyn(self).secretDirectory) ? 1 : 0)) + ((has(dyn(self).timeout) ? 1 : 0) + (has(dyn(self).query) ? 1 : 0))))"
-                            message: has an unknown key; the keys are name, when, url, secret, timeout, query
+                          - rule: "size(dyn(self)) == ((((has(dyn(self).name) ? 1 : 0) + (has(dyn(self).when) ? 1 : 0)) + ((has(dyn(self).url) ? 1 : 0) + (has(dyn(self).headers) ? 1 : 0))) + (((has(dyn(self).command) ? 1 : 0) + (has(dyn(self).secret) ? 1 : 0)) + ((has(dyn(self).secretDirectory) ? 1 : 0) + ((has(dyn(self).timeout) ? 1 : 0) + (has(dyn(self).query) ? 1 : 0)))))"
+                            message: has an unknown key; the keys are name, when, url, headers, secret, timeout, query
                           - rule: "!has(self.command) && !has(self.secretDirectory)"
                             message: must not have command or secretDirectory, because a pool runs nothing in the controller; use url and secret
                     hooks:
@@ -423,10 +438,18 @@ spec:
                             description: "Before a node starts, after it, or both. Default: both."
                             type: string
                           url:
-                            description: "The address to request. $(NODE) and $(POOL) are replaced. Default: the key url of the credentials."
+                            description: "The address to request. Variables such as $(NODE_NAME) are replaced. Default: the key url of the credentials."
                             maxLength: 5000
                             type: string
                             pattern: ^https?://[^\s/?#@\\]{1,300}([/?]\S{0,})?$
+                          headers:
+                            maxProperties: 20
+                            description: More headers of the request. Credentials belong in secret.
+                            type: object
+                            additionalProperties:
+                              maxLength: 5000
+                              type: string
+                              pattern: ^[ -~]{0,1000}$
                           command:
                             maxItems: 100
                             minItems: 1
@@ -451,10 +474,17 @@ spec:
                             maxLength: 5000
                             type: string
                             pattern: ^(0|(\d{1,5}(\.\d{1,6})?(ms|s|m|h)){1,4})$
+                          notification:
+                            description: Nothing waits for the hook. It is tried four times, and its failure is an Event.
+                            type: boolean
+                          body:
+                            x-kubernetes-preserve-unknown-fields: true
+                            description: The JSON to send. Variables are replaced in its strings.
+                            type: object
                         x-kubernetes-preserve-unknown-fields: true
                         x-kubernetes-validations:
-                          - rule: "size(dyn(self)) == (((has(dyn(self).name) ? 1 : 0) + ((has(dyn(self).when) ? 1 : 0) + (has(dyn(self).url) ? 1 : 0))) + (((has(dyn(self).command) ? 1 : 0) + (has(dyn(self).secret) ? 1 : 0)) + ((has(dyn(self).secretDirectory) ? 1 : 0) + (has(dyn(self).timeout) ? 1 : 0))))"
-                            message: has an unknown key; the keys are name, when, url, secret, timeout
+                          - rule: "size(dyn(self)) == ((((has(dyn(self).name) ? 1 : 0) + (has(dyn(self).when) ? 1 : 0)) + ((has(dyn(self).url) ? 1 : 0) + ((has(dyn(self).headers) ? 1 : 0) + (has(dyn(self).command) ? 1 : 0)))) + (((has(dyn(self).secret) ? 1 : 0) + (has(dyn(self).secretDirectory) ? 1 : 0)) + ((has(dyn(self).timeout) ? 1 : 0) + ((has(dyn(self).notification) ? 1 : 0) + (has(dyn(self).body) ? 1 : 0)))))"
+                            message: has an unknown key; the keys are name, when, url, headers, secret, timeout, notification, body
                           - rule: "!has(self.command) && !has(self.secretDirectory)"
                             message: must not have command or secretDirectory, because a pool runs nothing in the controller; use url and secret
                     order:
@@ -530,12 +560,13 @@ spec:
                       description: Has no effect in an InPlacePool.
                       type: boolean
                     drainTimeout:
-                      minimum: 0
-                      maximum: 0
                       description: "How long a drain may take. A timeout that you state also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     onDrainTimeout:
                       enum:
                         - give-back
@@ -549,19 +580,21 @@ spec:
                       type: string
                       pattern: ^.{1,}$
                     updateTimeout:
-                      minimum: 0
-                      maximum: 0
                       description: "How long `prepare` may take, and `apply` together with the reboot. Default: `20m`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     healthTimeout:
-                      minimum: 0
-                      maximum: 0
                       description: Has no effect in an InPlacePool.
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     drainTimeoutMilliseconds:
                       minimum: 0
                       maximum: 9007199254740991

@@ -4,3 +4,4 @@ export { mergePatch, own, parseJson, sameContent } from './helpers/json.js';
 export { controlPlaneLabels, isControlPlaneNode, matches, selectsNode } from './helpers/selectors.js';
 export { editDistance } from './input/near-misses.js';
 export { durationText, readDuration } from './values/typed-duration.js';
+export { mayBeCode, replaceVariables, scriptIndex, unreplacedVariables, versionsText } from './helpers/variables.js';

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { createRequire } from 'node:module';
+import { unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { createKubeClient, createLeaderElector, createServerClock, type ProgramContext, runProgram } from '@gardener-inplace/kube-runtime';
 import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
@@ -58,6 +59,10 @@ await runProgram({
   version,
   summary: 'Updates the worker pools of one namespace, or the InPlacePools of a cluster, in place.',
   readConfig: readControllerConfig,
+  warningsOf: ({ policy: { checks = [], hooks = [] } = {} }) =>
+    [...checks, ...hooks].flatMap((action) =>
+      unreplacedVariables(action).map(([field, detail]) => `${action.name} will fail: its ${field} ${detail}`),
+    ),
   defaultProbePort: 8081,
   run,
 });

@@ -17,7 +17,14 @@ export {
 export { additionsComplete, knownFlavors, knownImageSettings } from './rules/image-contents.js';
 export { poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './rules/in-place-pool/form.js';
 export { noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer, readableKubeletVersion } from './rules/in-place-pool/node-versions.js';
-export { noControllerCommands, noCycleOfPools, noOwnerOfPool, ownSecretsOnly, pendingPoolVersion } from './rules/in-place-pool/pool.js';
+export {
+  noControllerCommands,
+  noCycleOfPools,
+  noOwnerOfPool,
+  ownSecretsOnly,
+  replacedVariables,
+  pendingPoolVersion,
+} from './rules/in-place-pool/pool.js';
 export {
   boundsMakeSense,
   inPlaceBounds,

@@ -1,4 +1,5 @@
 import { inPlaceSpecOf, marks, type Node, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
+import { versionsText } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { nodePools } from '@gardener-inplace/state-machine';
 import { readObjects } from '../files/read-objects.js';
@@ -27,9 +28,7 @@ export async function readConfiguredVersions(
 export async function describeTarget(cluster: Cluster, nodes: readonly Node[], name: string): Promise<string | undefined> {
   const pool = nodePools({ nodes }).find((each) => each.name === name);
   const { kubelet, os } = (pool && (await versionsOf(cluster, pool))) ?? {};
-  // The text reaches the commands of hooks.
-  const part = (label: string, version = ''): readonly string[] => (/^\w[\w.+-]{0,62}$/.test(version) ? [`${label} ${version}`] : []);
-  return [...part('kubelet', kubelet), ...part('OS', os)].join(', ') || undefined;
+  return versionsText(kubelet, os);
 }
 
 async function versionsOf(

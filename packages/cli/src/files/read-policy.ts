@@ -1,3 +1,4 @@
+import { unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { checkPolicy, policyWarnings, type PoolPolicy } from '@gardener-inplace/state-machine';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
@@ -7,7 +8,7 @@ import { documentsOf } from './documents.js';
 import { type FileObject, settingsIn } from './read-objects.js';
 import { readTexts, type TextFile } from './read-text.js';
 
-type Source = Pick<Call, 'flags' | 'stdin'>;
+type Source = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
 type PolicyFlag = (typeof policyFlags)[number];
 
 const keyOf = (flag: PolicyFlag): string => flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase());
@@ -21,6 +22,7 @@ const keyOf = (flag: PolicyFlag): string => flag.replace(/-\w/g, (match) => matc
 export async function readPolicy(call: Source): Promise<PoolPolicy> {
   const file = call.flags.policy === undefined ? {} : await policyInFile(call, call.flags.policy);
   const given = policyFlags.filter((flag) => call.flags[flag] !== undefined);
+  warnOfVariables(call, file);
   const overrides = Object.fromEntries(given.map((flag) => [keyOf(flag), valueOf(flag, call.flags[flag])]));
   const withoutSoak = overrides['canary'] === 0 && { soak: '0s' };
   return checked(
@@ -38,6 +40,12 @@ export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: Pool
 export function reviewConductorPolicy(call: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
   warnOfIgnoredKeys(call, forGardener(policy));
   warnOfDeletions(call, policy);
+}
+
+export function warnOfVariables({ stderr }: Pick<Call, 'stderr'>, { checks = [], hooks = [] }: PoolPolicy): void {
+  for (const action of [...checks, ...hooks])
+    for (const [field, detail] of unreplacedVariables(action))
+      writeLine(stderr, `warning: ${action.name} will fail: its ${field} ${detail}`);
 }
 
 export function warnOfDeletions({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy): void {

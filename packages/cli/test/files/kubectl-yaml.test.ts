@@ -54,7 +54,7 @@ it.each([
   ['in a configuration', 'namespace: no\npolicy:\n'],
 ])('a policy is read alike %s', async (_, head) => {
   const text = `${head}  owner: no\n  skipForeignCordons: no\n  <<: {canary: 1_0}\n  window: {start: 22:00, end: 04:00}\n`;
-  expect(await readPolicy({ flags: { policy: '-' }, stdin: textInput(text) })).toEqual({
+  expect(await readPolicy({ flags: { policy: '-' }, stdin: textInput(text), stderr: process.stderr })).toEqual({
     owner: 'no',
     skipForeignCordons: false,
     canary: 10,

@@ -26,6 +26,18 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
   [{ policy: { drainPodSelector: 'app: web' } }, 1, 'spec.policy.drainPodSelector: must be a label selector'],
   [{ policy: { drainPodSelector: 'etcd' } }, 0, 'only pods that have a label named etcd'],
   [{ reboot: 'Never' }, 1, 'spec.apply: '],
+  [{ reboot: true as never }, 1, 'write Always, IfRequired or Never'],
+  [{ kubernetesVersion: 1.34 as never }, 1, 'write all three numbers'],
+  [{ apply: ['sh', '-c', 'test', '-f', 'x'] }, 0, 'spec.apply: the shell runs only the first word after -c'],
+  [{ apply: ['VAR=x', 'apt-get'] }, 0, 'spec.apply: a variable is no program'],
+  [{ apply: ['apt-get update'] }, 0, 'spec.apply: no shell reads this'],
+  [{ apply: ['flash', '$TARGET'] }, 0, 'spec.apply: has $TARGET, which is not replaced; write $(TARGET)'],
+  [{ apply: ['flash', '$(KUBERNETES_VERSION)'] }, 0, 'spec.apply: $(KUBERNETES_VERSION) is empty in this pool'],
+  [{ policy: { checks: [{ name: 'a', url: 'http://a', query: 'up{node="$NODE_NAME"}' }] } }, 1, 'checks[0].query: has $NODE_NAME'],
+  [{ policy: { checks: [{ name: 'a', url: 'http://a', query: 'up{node="$NODE_ID"}' }] } }, 0, 'checks[0]: $NODE_ID is sent as it is'],
+  [{ target: '1; reboot', apply: ['ssh', 'bmc', 'flash', '$(TARGET)'] }, 1, 'may run $(TARGET) as code'],
+  [{ apply: ['curl', 'https://bob:hunter2@files.example/a'] }, 0, 'spec.apply: every node can read this token'],
+  [{ policy: { hooks: [{ name: 'a', url: 'https://chat.example/a?key=1&token=2' }] } }, 0, 'hooks[0].url: every node can read this token'],
 ])('validate judges a pool with %j', async (spec, code, text) => {
   const [pool, file] = [plainPool('workers', spec), join(folder, 'objects.json')];
   writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [plainNode('w1', pool), pool] }));

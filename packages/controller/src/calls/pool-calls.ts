@@ -1,7 +1,8 @@
 import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/state-machine';
 import { type Caller, makeCall } from './make-call.js';
-import { type Answers, type CallRunner, createCallRunner } from './runner.js';
+import { createNotifier } from './notifications.js';
+import { type Answers, type CallRunner, createCallRunner, type RunnerOptions } from './runner.js';
 
 /** The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's key in the work queue. */
 export interface PoolCalls {
@@ -10,7 +11,10 @@ export interface PoolCalls {
   stop(): Promise<void>;
 }
 
-export interface PoolCallOptions extends Caller {
+export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
+  readonly describeTarget: (pool: string) => Promise<string | undefined>;
+  /** Called when a notification is given up. */
+  readonly onUndelivered: (pool: string, call: Call, detail: string) => void;
   readonly clock: Clock;
   readonly log: Pick<Logger, 'info' | 'warn'>;
   readonly enqueue: (pool: string) => void;
@@ -26,21 +30,29 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   const { clock, log } = options;
   const runners = new Map<string, CallRunner>();
   let isStopped = false;
+  const notifier = createNotifier(clock);
 
-  const createRunner = (pool: string): CallRunner =>
-    createCallRunner({
-      clock,
-      // The key of a pool with Machines begins with its namespace.
-      make: (call, signal) => makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, options, signal),
-      enqueue: () => options.enqueue(pool),
-      onAnswer(call, answer, { isNews, output }) {
-        const [{ kind, name, when, node }, { isOk, detail }] = [call, answer];
-        options.count(pool, call, isOk);
-        if (!isNews) return;
-        log[isOk ? 'info' : 'warn']({ pool, [kind]: name, when, node, detail }, messages[kind][isOk ? 1 : 0]);
-        options.onAnswer?.(call, answer, output);
-      },
-    });
+  function createRunner(pool: string): CallRunner {
+    const caller = { ...options, describeTarget: () => options.describeTarget(pool) };
+    // The key of a pool with Machines begins with its namespace.
+    const make = (call: Call, signal: AbortSignal) => makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, caller, signal);
+    const onAnswer: RunnerOptions['onAnswer'] = (call, answer, { isNews, output }) => {
+      const [{ kind, name, when, node }, { isOk, detail }] = [call, answer];
+      options.count(pool, call, isOk);
+      if (!isNews) return;
+      log[isOk ? 'info' : 'warn']({ pool, [kind]: name, when, node, detail }, messages[kind][isOk ? 1 : 0]);
+      options.onAnswer?.(call, answer, output);
+    };
+    const notify = (call: Call): void =>
+      notifier.send(
+        (signal) => make(call, signal),
+        ({ isOk, detail, output }) => {
+          if (!isOk) options.onUndelivered(pool, call, detail);
+          onAnswer(call, { isOk, detail, at: new Date(clock.now()).toISOString() }, { isNews: true, output });
+        },
+      );
+    return createCallRunner({ clock, make, notify, onAnswer, enqueue: () => options.enqueue(pool) });
+  }
 
   return {
     answers: (pool) => runners.get(pool)?.answers() ?? {},
@@ -50,7 +62,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
     },
     async stop() {
       isStopped = true;
-      await Promise.all([...runners.values()].map((runner) => runner.stop()));
+      await Promise.all([notifier, ...runners.values()].map((each) => each.stop()));
     },
   };
 }

@@ -5,7 +5,7 @@ import { CallFailure } from './failure.js';
 /** The address of an instant query. The base keeps its path and parameters, which select a tenant behind some gateways. */
 export function queryAddress(base: URL, query: string): URL {
   const url = new URL(base);
-  url.pathname = `${url.pathname.replace(/\/+$/, '')}/api/v1/query`;
+  url.pathname = `${url.pathname.replace(/(\/api\/v1\/query)?\/*$/, '')}/api/v1/query`;
   url.searchParams.set('query', query);
   return url;
 }
@@ -22,6 +22,7 @@ export function requireNoSeries(body: Buffer): void {
     throw new CallFailure('did not answer like Prometheus');
   if (result.length > 0) throw new CallFailure(`returned ${result.length} series`);
   // Prometheus and Thanos warn of a store that did not answer; VictoriaMetrics sets `isPartial`. That store may have the series.
-  const hasWarnings = Array.isArray(warnings) ? warnings.length > 0 : Boolean(warnings);
+  // Thanos also puts PromQL's hints there, which Prometheus lists as `infos`: https://github.com/thanos-io/thanos/issues/7229
+  const hasWarnings = [warnings || []].flat().some((each) => typeof each !== 'string' || !each.startsWith('PromQL info: '));
   if (hasWarnings || isPartial === true) throw new CallFailure('returned warnings, so its result may be incomplete');
 }

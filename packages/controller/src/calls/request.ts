@@ -6,6 +6,8 @@ import { CallFailure, codeOf } from './failure.js';
 
 export interface Request extends Omit<Credentials, 'url'> {
   readonly url: URL;
+  /** With names in lower case. */
+  readonly headers?: Readonly<Record<string, string>>;
   /** Sent with POST. Default: the request is a GET. */
   readonly json?: object;
 }
@@ -56,13 +58,18 @@ function agentFor(url: URL): http.Agent {
   }
 }
 
-function open({ url, json, authorization, tls }: Request, agent: http.Agent, signal: AbortSignal): Promise<http.IncomingMessage> {
+function open(
+  { url, json, authorization, tls, headers: more }: Request,
+  agent: http.Agent,
+  signal: AbortSignal,
+): Promise<http.IncomingMessage> {
   const headers = {
     'user-agent': 'gardener-inplace',
     'accept-encoding': 'identity',
     'cache-control': 'no-cache, no-store',
     ...(authorization !== undefined && { authorization }),
     ...(json !== undefined && { 'content-type': 'application/json' }),
+    ...more,
   };
   // Without `rejectUnauthorized`, an environment variable could turn the check of certificates off.
   const options = { method: json === undefined ? 'GET' : 'POST', headers, agent, signal, ...tls, rejectUnauthorized: true };

@@ -1,7 +1,8 @@
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Timer } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/state-machine';
-import { type CallResult, requestKeyOf } from './make-call.js';
+import type { CallResult } from './make-call.js';
+import { requestKeyOf } from './variables.js';
 
 export type Answers = Readonly<Record<string, CallAnswer>>;
 
@@ -19,6 +20,8 @@ export interface RunnerOptions {
   readonly clock: Clock;
   /** Never rejects. */
   readonly make: (call: Call, signal: AbortSignal) => Promise<CallResult>;
+  /** Takes a notification over. */
+  readonly notify: (call: Call) => void;
   /** Asks for another plan. */
   readonly enqueue: () => void;
   /** `isNews` is false for a check that answers as before, or passes from the start. */
@@ -46,7 +49,7 @@ const longestBackoffMilliseconds = 5 * 60_000;
 /** Per pool, so that a server that hangs keeps no other pool waiting. */
 const mostChecksAtOnce = 16;
 
-export function createCallRunner({ clock, make, enqueue, onAnswer }: RunnerOptions): CallRunner {
+export function createCallRunner({ clock, make, notify, enqueue, onAnswer }: RunnerOptions): CallRunner {
   let entries = new Map<string, Entry>();
   const jobs = new Set<Job>();
   /** Checks that wait for their turn, by request. A check never joins a running request, which may show an earlier state. */
@@ -115,6 +118,10 @@ export function createCallRunner({ clock, make, enqueue, onAnswer }: RunnerOptio
         entry.dueAt = Infinity;
         const key = requestKeyOf(call);
         queued.set(key, [entry, ...(queued.get(key) ?? []).filter(isListed)]);
+      } else if (call.action.notification === true) {
+        Object.assign(entry, { dueAt: Infinity, answer: { isOk: true, detail: 'is being sent', at: new Date(clock.now()).toISOString() } });
+        notify(call);
+        enqueue();
       } else if (jobsOf('hook').length === 0) {
         entry.dueAt = Infinity;
         start([entry]);

@@ -23,6 +23,8 @@ export interface Driver {
   poolsOfBudget(budget: CheckedObject<PodDisruptionBudget>): readonly string[];
   /** Plans a pool. A rejection is retried with a backoff. */
   plan(pool: string, pass: Pass): Promise<Plan>;
+  /** For the checks and hooks whose call has no target. */
+  describeTarget?(pool: string): Promise<string | undefined>;
   /** Called after each step that was sent, unless the driver does without it. */
   onStep?(step: Step, refusal: Refusal | undefined): void;
   /** Called when a plan could not be made or applied, or a list or watch has failed. The loop retries either. */

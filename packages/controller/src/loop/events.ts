@@ -1,7 +1,7 @@
 // The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events may be lost; `explain`
 // does not depend on them.
 import type { EventRecorder, KubeObject } from '@gardener-inplace/kube-runtime';
-import type { DecisionKind, PoolStatus } from '@gardener-inplace/state-machine';
+import type { Call, DecisionKind, PoolStatus } from '@gardener-inplace/state-machine';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { PoolView, Step } from './driver.js';
 
@@ -12,7 +12,7 @@ interface Reported {
   readonly cause: string | undefined;
 }
 
-type Occasion = DecisionKind | 'started' | 'failed' | 'unwritable' | 'stopped' | 'completed';
+type Occasion = DecisionKind | 'started' | 'failed' | 'unwritable' | 'undelivered' | 'stopped' | 'completed';
 
 /** Changes of sizes, records and status would only be noise. */
 const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; readonly action: string; readonly type?: 'Warning' }>>> = {
@@ -30,6 +30,7 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
   started: { reason: 'RolloutStarted', action: 'Updating' },
   failed: { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' },
   unwritable: { reason: 'NodeUnwritable', action: 'Updating', type: 'Warning' },
+  undelivered: { reason: 'NotificationFailed', action: 'Notifying', type: 'Warning' },
   stopped: { reason: 'RolloutStopped', action: 'Updating', type: 'Warning' },
   completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };
@@ -81,6 +82,9 @@ export function createPoolEvents(pool: string, recorder: EventRecorder, { nodes 
 
     unwritable: (node: string, cause: string): void =>
       record('unwritable', nodeNamed(node), `the update of pool ${pool} cannot finish: ${cause}`),
+
+    undelivered: ({ name, when, node }: Call, detail: string): void =>
+      record('undelivered', nodeNamed(node), `hook ${name} of pool ${pool} failed ${when} the update, and is not tried again: ${detail}`),
 
     planned(view: PoolView, steps: readonly Step[]): void {
       const { status, regarding } = view;

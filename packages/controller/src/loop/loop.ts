@@ -46,7 +46,9 @@ export interface LoopOptions {
   /** Default: a warning in the log. */
   readonly onRefused?: OnRefused;
   /** For checks and hooks. */
-  readonly calling?: Pick<PoolCallOptions, 'allowCommands' | 'describeTarget' | 'onAnswer'> | undefined;
+  readonly calling?:
+    | (Pick<PoolCallOptions, 'allowCommands' | 'onAnswer'> & { readonly describeTarget?: (() => Promise<string | undefined>) | undefined })
+    | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
@@ -106,6 +108,8 @@ export function createLoop(options: LoopOptions): Loop {
     clock,
     log,
     enqueue,
+    describeTarget: async (pool) => running?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
+    onUndelivered: (pool, ...failure) => recorder && createPoolEvents(pool, recorder, caches).undelivered(...failure),
     count: (...answer) => poolMetrics?.countCall(...answer),
   });
 

@@ -1,5 +1,7 @@
-import { marks, resources, type Secret } from '@gardener-inplace/api';
+import { inPlaceSpecOf, marks, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
+import { versionsText } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, type Logger, type ObjectReference, systemClock } from '@gardener-inplace/kube-runtime';
+import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 
 /** Reads the checksum of a pool's configuration from its agents' Secret. The Secret's data is not kept. */
 export interface AgentSecrets {
@@ -15,6 +17,14 @@ const refusedMilliseconds = 60_000;
 interface Reading {
   readonly checksum: string | undefined;
   readonly keepMilliseconds: number;
+}
+
+/** What the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. It rejects if their Secret cannot be read. */
+export async function readVersions(target: Pick<KubeClient, 'get'>, secret: ObjectReference): Promise<string | undefined> {
+  const { data } = await target.get<Secret>(resources.secrets, secret);
+  const [config] = parseYamlDocuments(Buffer.from(data?.['osc.yaml'] ?? '', 'base64').toString());
+  const { kubelet, operatingSystemVersion } = inPlaceSpecOf(config?.value as OperatingSystemConfig).value ?? {};
+  return versionsText(kubelet, operatingSystemVersion);
 }
 
 export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Logger, 'warn'>, clock: Clock = systemClock): AgentSecrets {

@@ -21,7 +21,7 @@ import { type Driver, nothingToDo, type Pass, type Plan, type PoolView, poolIsGo
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
-import { createAgentSecrets } from './agent-secrets.js';
+import { createAgentSecrets, readVersions } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
@@ -126,7 +126,9 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
       work: { nodes: snapshot.nodes.map(nameOf), isRunning },
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
       view: key === orphanedSetsKey ? undefined : () => viewOf(snapshot, statusOfPool(complete, policy, now), decisions),
-      calls: () => (isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now)),
+      // Their target is a hash, which `describeTarget` replaces.
+      calls: () =>
+        isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now).map((call) => ({ ...call, target: undefined })),
       begin() {
         const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
         isPostponed = claims.length > 0 && !pass.turn.take();
@@ -144,8 +146,17 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): Driver
     };
   }
 
+  /** Without the Secret, the MachineClass is the nearest thing to a name. */
+  async function describeTarget(key: string): Promise<string | undefined> {
+    const objects = snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
+    const secret = objects && agentSecretOf(objects);
+    const versions = secret && (await readVersions(target, secret).catch(() => undefined));
+    return versions ?? (objects && readSnapshot(objects).snapshot.deployments[0]?.spec?.template?.spec?.class?.name);
+  }
+
   return {
     plan,
+    describeTarget,
     poolsOfNode: ({ metadata }) => poolsOfNode(caches, metadata.name ?? ''),
     poolsOfPod: (pod) => poolsOfNode(caches, nodeNameOf(pod)),
     // Finding the pools of a budget's pods would mean matching every pod of its namespace on every change.

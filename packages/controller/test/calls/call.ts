@@ -1,6 +1,6 @@
 import { type KubeClient, KubeError } from '@gardener-inplace/kube-runtime';
 import type { Call } from '@gardener-inplace/state-machine';
-import type { PoolCall } from '../../src/calls/make-call.js';
+import type { PoolCall } from '../../src/calls/variables.js';
 
 export const checkOf = (action: Omit<Call['action'], 'name'>, more: Partial<PoolCall> = {}): PoolCall => ({
   ...{ id: 'check', kind: 'check', name: 'mine', when: 'before', pool: 'gpu', node: 'node-1.lab', othersAway: 0 },

@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, it, jest } from '@jest/globals';
 import { createManualClock, systemClock } from '@gardener-inplace/kube-runtime';
-import { makeCall, type PoolCall } from '../../src/calls/make-call.js';
+import { makeCall } from '../../src/calls/make-call.js';
+import type { PoolCall } from '../../src/calls/variables.js';
 import { checkOf, never, withSecret } from './call.js';
 
 const caller = { ...withSecret(), allowCommands: true };
@@ -13,7 +14,7 @@ it.each<[string, Parameters<typeof checkOf>[0], object]>([
   ['reads its input', script('process.stdin.resume()'), { isOk: true, detail: 'exited with 0' }],
   ['fails', script('console.error("no"); process.exit(3)'), { isOk: false, detail: 'exited with 3', output: 'no\n' }],
   ['is killed', script('process.kill(process.pid)'), { isOk: false, detail: 'was ended by SIGTERM' }],
-  ['does not exist', { command: ['./no-such-program-$(NODE)'] }, { isOk: false, detail: 'could not be started (ENOENT)' }],
+  ['does not exist', { command: ['./no-such-program'] }, { isOk: false, detail: 'could not be started (ENOENT)' }],
   ['cannot be passed on', script('\0'), { isOk: false, detail: 'could not be started (ERR_INVALID_ARG_VALUE)' }],
   [
     'prints much',
@@ -30,14 +31,14 @@ it('runs no command unless that is allowed', async () => {
 });
 
 it.each<[Partial<PoolCall>, string]>([
-  [{}, 'POOL=gpu NODE=node-1.lab TARGET= WHEN=before OUTCOME= OTHERS_AWAY=0'],
-  [{ kind: 'hook', target: 'v2' }, 'POOL=gpu NODE=node-1.lab TARGET=v2 WHEN=before OUTCOME= OTHERS_AWAY=0'],
+  [{}, 'NODE=node-1.lab POOL=gpu TARGET=OS 2 WHEN=before OUTCOME= OTHERS_AWAY=0'],
+  [{ kind: 'hook', target: 'v2' }, 'NODE=node-1.lab POOL=gpu TARGET=v2 WHEN=before OUTCOME= OTHERS_AWAY=0'],
   [
     { kind: 'hook', when: 'after', outcome: 'failed', othersAway: 2 },
-    'POOL=gpu NODE=node-1.lab TARGET=OS 2 WHEN=after OUTCOME=failed OTHERS_AWAY=2',
+    'NODE=node-1.lab POOL=gpu TARGET=OS 2 WHEN=after OUTCOME=failed OTHERS_AWAY=2',
   ],
 ])('passes %j as arguments and environment, which no shell reads', async (facts, variables) => {
-  const print = `const ours = Object.entries(process.env).filter(([key]) => key.startsWith('INPLACE_'));
+  const print = `const ours = Object.entries(process.env).filter(([key]) => /^INPLACE_(?!NODE_|KUBE|TEXT)/.test(key));
     console.log(JSON.stringify([process.argv.slice(1), ours.map((pair) => pair.join('=').slice(8)).join(' '), 'PATH' in process.env]));
     process.exitCode = 1`;
   const call = checkOf(script(print, 'node=$(NODE)', '$(POOL); echo $HOME *'), facts);

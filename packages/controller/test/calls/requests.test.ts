@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { systemClock } from '@gardener-inplace/kube-runtime';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { makeCall, type PoolCall } from '../../src/calls/make-call.js';
+import { makeCall } from '../../src/calls/make-call.js';
+import type { PoolCall } from '../../src/calls/variables.js';
 import { checkOf, never, withSecret } from './call.js';
 import { certificates } from './certificates.js';
 import { type Endpoint, type Respond, startEndpoint } from './endpoint.js';
@@ -114,6 +115,7 @@ describe('a Prometheus check', () => {
 
   it.each([
     ['', '/api/v1/query?'],
+    ['/api/v1/query', '/api/v1/query?'],
     ['/thanos/', '/thanos/api/v1/query?'],
     ['/thanos?tenant=lab&query=other', '/thanos/api/v1/query?tenant=lab&'],
   ])('keeps the base %j', async (base, start) => {

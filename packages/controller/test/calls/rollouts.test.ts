@@ -59,7 +59,7 @@ describe('a controller', () => {
     statuses = {};
     await pool.time.runUntil(() => pool.isRolled('metal-v2') && logged.filter((line) => line === 'Hook called').length === 4);
     expect(hooks()).toEqual(['pool node-0 before', 'pool node-0 updated', 'pool node-1 before', 'pool node-1 updated']);
-    expect(payloads()[0]?.['target']).toMatch(/^\w+$/);
+    expect(payloads()[0]?.['target']).toBe('metal-v2');
     expect(logged.filter((line) => line.startsWith('Check'))).toEqual(['Check failed', 'Check passes again']);
     const exposed = await metrics.text();
     expect(exposed).toContain(`gardener_inplace_calls_total{pool="${namespace}/pool",kind="hook",name="chat",result="success"} 4`);

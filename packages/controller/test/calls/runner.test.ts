@@ -13,6 +13,7 @@ function start() {
   const made: { readonly id: string; readonly signal: AbortSignal; readonly end: (isOk: boolean, detail?: string) => Promise<void> }[] = [];
   const seen = { plansAsked: 0, news: [] as string[] };
   const runner = createCallRunner({
+    notify: () => undefined,
     clock,
     enqueue: () => void (seen.plansAsked += 1),
     onAnswer: ({ id }, { detail }, { isNews }) => void (isNews && seen.news.push(`${id} ${detail}`)),

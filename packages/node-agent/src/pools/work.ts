@@ -1,5 +1,5 @@
 import type { InPlacePool } from '@gardener-inplace/api';
-import { readDuration } from '@gardener-inplace/api/helpers';
+import { readDuration, replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type HostReport, resolvePolicy } from '@gardener-inplace/state-machine';
 import type { CommandRequest, CommandResult } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
@@ -7,7 +7,7 @@ import { errorDetail } from '../problems/error-detail.js';
 /** What a pool asks of a host. A run keeps a copy, so it finishes even if the pool changes or disappears. */
 export interface Work {
   readonly revision: string;
-  /** The only way in which the target reaches a command. */
+  /** The pool's variables. */
   readonly environment: Readonly<Record<string, string>>;
   readonly upToDate: readonly string[];
   readonly prepare?: readonly string[] | undefined;
@@ -20,7 +20,7 @@ export interface Work {
 }
 
 /** Raise it when `workOf` starts to read another policy key, and give that key's row in state-machine the new level. */
-export const agentLevel = 3;
+export const agentLevel = 4;
 
 export const poolOf = ({ revision }: Pick<Work, 'revision'>): string => revision.split(':')[1] ?? '';
 
@@ -47,9 +47,17 @@ export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeNa
 }
 
 export function requestOf(work: Work, name: 'upToDate' | 'prepare' | 'apply', attempt: string): CommandRequest {
-  const [command = '', ...args] = work[name] ?? [];
+  const [words = [], { environment }] = [work[name], work];
+  const script = scriptIndex(words);
+  const [command = '', ...args] = words.map((word, at) =>
+    at === 0 || at === script ? word : replaceVariables(word, (key) => environment[key]),
+  );
+  // Scripts that were written for hooks know these names.
+  const others = Object.fromEntries(
+    Object.entries({ NODE: environment['NODE_NAME'] ?? '', ...environment }).map(([key, value]) => [`INPLACE_${key}`, value]),
+  );
   const deadlineMilliseconds = name === 'upToDate' ? 2 * minute : work.timeout;
-  return { command, args, deadlineMilliseconds, attempt, environment: { ...basics, ...work.environment } };
+  return { command, args, deadlineMilliseconds, attempt, environment: { ...basics, ...others, ...environment } };
 }
 
 /** Only 0 and 1 are answers. A missing program must not look like a host that needs a reboot. */

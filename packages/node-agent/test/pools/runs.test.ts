@@ -208,14 +208,27 @@ describe('a run', () => {
     expect(host.result()).toBe('successful');
   });
 
-  it('passes the target only in the environment, and takes its deadline from the pool', async () => {
-    const host = createHost(pool({ apply: ['apply', '$TARGET'], kubernetesVersion: '1.34.3', policy: { updateTimeout: '45m' } }));
+  it('passes the target as text in arguments and the environment, and takes its deadline from the pool', async () => {
+    const host = createHost(
+      pool({
+        apply: ['apply', '$TARGET', '--to=$(TARGET)', 'sh', '-c', '$(TARGET)', '$(NODE)'],
+        kubernetesVersion: '1.34.3',
+        policy: { updateTimeout: '45m' },
+      }),
+    );
     host.drain();
     await host.pass(1);
     expect(host.memory.commands.find(({ command }) => command === 'apply')).toMatchObject({
-      args: ['$TARGET'],
+      args: ['$TARGET', '--to=v2', 'sh', '-c', '$(TARGET)', 'node-1'],
       deadlineMilliseconds: 2_700_000,
-      environment: { TARGET: 'v2', KUBERNETES_VERSION: '1.34.3', NODE_NAME: 'node-1', POOL: 'workers', HOME: '/root' },
+      environment: {
+        TARGET: 'v2',
+        KUBERNETES_VERSION: '1.34.3',
+        NODE_NAME: 'node-1',
+        POOL: 'workers',
+        INPLACE_NODE: 'node-1',
+        HOME: '/root',
+      },
     });
   });
 

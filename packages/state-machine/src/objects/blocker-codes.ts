@@ -126,7 +126,7 @@ export const blockerCodes = {
     person('its pools name different Kubernetes versions, or its agent obeys only one', 'change the pools, or upgrade the agent'),
   ),
   VERSION_REFUSED: is(['urgent'], person("the node cannot go to the pool's Kubernetes version", 'choose a version that it can reach')),
-  AGENT_TOO_OLD: wait("the node's agent does not know a key of the pool's policy", 'upgrade the agent, or remove the key'),
+  AGENT_TOO_OLD: wait("the node's agent does not know a key or variable of the pool", 'upgrade the agent, or do without it'),
   API_SERVER_BEHIND: wait("the pool's Kubernetes version is too far ahead of the oldest API server", 'update the control plane first'),
   SELECTED_WITHOUT_CANDIDATE: person('the node is labelled as selected, but needs no update', 'remove the label'),
 

@@ -1,6 +1,6 @@
 // Checks and hooks: what a schema cannot say about them, and the part of them that may be stored.
 import { isRecord } from '@gardener-inplace/api';
-import { readDuration } from '@gardener-inplace/api/helpers';
+import { readDuration, replaceVariables } from '@gardener-inplace/api/helpers';
 import type { PoolPolicy } from './types.generated.js';
 import { type Check, maximumActions } from './values.js';
 
@@ -8,9 +8,19 @@ type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 
 const longestTimeouts = { checks: '2m', hooks: '30m' } as const;
 const lists = ['checks', 'hooks'] as const;
-const unknownPlaceholder = 'has an unknown placeholder; use $(NODE) or $(POOL)';
+const unknownPlaceholder = 'has an unknown placeholder; use $(NODE_NAME), $(POOL), $(TARGET) or $(KUBERNETES_VERSION)';
 /** A script for `sh -c` may contain `$(date)`, so only what looks like a placeholder is refused. */
-const misspeltInCommand = /\$\((?!NODE\)|POOL\))([A-Z_]+|[Nn]ode|[Pp]ool)\)/;
+const misspeltInCommand = /\$\(([A-Z_]+|[Nn]ode|[Pp]ool)\)/;
+const withoutVariables = (value: unknown): string => (typeof value === 'string' ? replaceVariables(value, () => '') : '');
+/** A policy is no place for credentials, and the other headers belong to the connection. */
+const ownHeader = /^(?:(?:proxy-)?authorization|cookie|host|connection|upgrade|content-length|transfer-encoding|accept-encoding)$/i;
+
+/** The characters that a body has as JSON, roughly. It stops counting beyond the limit, so a cycle of YAML aliases ends it too. */
+function fits(body: unknown, limit = { left: 20_000 }, depth = 0): boolean {
+  limit.left -= typeof body === 'string' ? body.length + 2 : 2;
+  const entries = typeof body === 'object' && body !== null ? Object.entries(body) : [];
+  return limit.left >= 0 && depth <= 20 && entries.every((entry) => entry.every((each) => fits(each, limit, depth + 1)));
+}
 
 export type Moment = 'before' | 'after';
 
@@ -25,7 +35,9 @@ export const isCallable = ({ url, command, secret, secretDirectory }: Partial<Re
 
 /** The policy without addresses, queries, commands and credentials. Every user of a cluster may be able to read a record. */
 export function withoutDefinitions<Policy extends Actions>(policy: Policy): Policy {
-  const bare = lists.flatMap((key) => (policy[key] ? [[key, policy[key].map(({ name, when }) => ({ name, ...(when && { when }) }))]] : []));
+  // A run that lacks a notification does not wait for it.
+  const bareOf = ({ name, when, notification }: Check) => (notification === true ? [] : { name, ...(when && { when }) });
+  const bare = lists.flatMap((key) => (policy[key] ? [[key, policy[key].flatMap(bareOf)]] : []));
   return bare.length === 0 ? policy : { ...policy, ...Object.fromEntries(bare) };
 }
 
@@ -52,16 +64,21 @@ export function* actionErrors(policy: Readonly<Record<string, unknown>>, mayBeBa
     for (const [index, action] of actions.entries()) {
       if (!isRecord(action)) continue;
       const at = `${key}[${index}]`;
-      const { name, command, timeout } = action;
+      const { name, command, timeout, headers, body } = action;
       if (actions.slice(0, index).some((other) => isRecord(other) && other['name'] === name)) yield [`${at}.name`, 'is used twice'];
       if (!mayBeBare && !isCallable(action)) yield [at, 'needs a url or a command'];
-      for (const field of ['url', 'query', 'secret', 'secretDirectory']) {
+      for (const field of ['url', 'query', 'headers', 'body', 'secret', 'secretDirectory']) {
         const value = action[field];
         if (command !== undefined && value !== undefined) yield [`${at}.${field}`, 'is for requests; remove it or the command'];
-        if (typeof value === 'string' && /\$\((?!NODE\)|POOL\))/.test(value)) yield [`${at}.${field}`, unknownPlaceholder];
+        if (fits(value) && withoutVariables(JSON.stringify(value)).includes('$(')) yield [`${at}.${field}`, unknownPlaceholder];
       }
-      if (Array.isArray(command) && command.some((word) => typeof word === 'string' && misspeltInCommand.test(word)))
+      if (Array.isArray(command) && command.some((word) => misspeltInCommand.test(withoutVariables(word))))
         yield [`${at}.command`, unknownPlaceholder];
+      for (const header of Object.keys(isRecord(headers) ? headers : {}).slice(0, 20)) {
+        if (!/^[\w-]{1,100}$/.test(header)) yield [`${at}.headers`, 'must have names of letters, digits and dashes'];
+        if (ownHeader.test(header)) yield [`${at}.headers`, `must not set ${header}; credentials belong in a Secret`];
+      }
+      if (!fits(body)) yield [`${at}.body`, 'must have at most 20,000 characters and 20 levels'];
       if (action['secret'] !== undefined && action['secretDirectory'] !== undefined)
         yield [`${at}.secretDirectory`, 'is given together with secret; remove one of the two'];
       const milliseconds = typeof timeout === 'string' ? readDuration(timeout) : undefined;

@@ -11,14 +11,16 @@ export interface TimeWindow {
   readonly end: string;
 }
 
-/** A request or a command that acts before a node starts or after it ends. It must be safe to repeat. */
-export interface Hook {
+/** What checks and hooks share. `$(NODE_NAME)` and the other variables are replaced in the address, the headers and the arguments. */
+interface Action {
   /** Shown in reports. No other field but `when` is stored in the cluster. */
   readonly name: string;
   /** Default: `both`. */
   readonly when?: 'before' | 'after' | 'both';
-  /** The address to request. `$(NODE)` and `$(POOL)` are replaced. Default: the key `url` of the credentials. */
+  /** The address to request. Default: the key `url` of the credentials. */
   readonly url?: string;
+  /** More headers of the request. Credentials belong in `secret`. Limit: 20. */
+  readonly headers?: Readonly<Record<string, string>>;
   /** A program and its arguments, instead of a request. It runs without a shell, and only under `kubectl inplace roll`. */
   readonly command?: readonly string[];
   /** A Secret with the request's credentials, as `namespace/name`. */
@@ -27,6 +29,14 @@ export interface Hook {
   readonly secretDirectory?: string;
   /** Default: `10s`. Limit: `2m` for a check, `30m` for a hook. */
   readonly timeout?: string;
+}
+
+/** A request or a command that acts before a node starts or after it ends. It must be safe to repeat. */
+export interface Hook extends Action {
+  /** Nothing waits for it. It is tried four times, and its failure is an Event. Default: false. */
+  readonly notification?: boolean;
+  /** The JSON object to send. Variables are replaced in its strings. Default: what the hook learns. Limit: 20,000 characters. */
+  readonly body?: Readonly<Record<string, unknown>>;
 }
 
 /** A request, Prometheus query or command that has to pass before a node starts or after it is back. It must not change anything. */
@@ -120,8 +130,15 @@ const hookFields = {
   when: field(oneOf('before', 'after', 'both'), 'Before a node starts, after it, or both. Default: both.'),
   url: field(
     matching('^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$', 'an http or https address without user and password'),
-    'The address to request. $(NODE) and $(POOL) are replaced. Default: the key url of the credentials.',
+    'The address to request. Variables such as $(NODE_NAME) are replaced. Default: the key url of the credentials.',
   ),
+  headers: {
+    type: 'object',
+    maxProperties: 20,
+    additionalProperties: matching('^[ -~]{0,1000}$', 'a string of printable ASCII').schema,
+    title: 'a map of at most 20 headers',
+    description: 'More headers of the request. Credentials belong in secret.',
+  },
   command: {
     ...listOf(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
     minItems: 1,
@@ -145,7 +162,15 @@ const actions = (type: string, properties: object): Value =>
     },
   });
 
-export const hookList = actions('Hook', hookFields);
+export const hookList = actions('Hook', {
+  ...hookFields,
+  notification: field(flag, 'Nothing waits for the hook. It is tried four times, and its failure is an Event.'),
+  body: {
+    type: 'object',
+    title: 'an object such as { text: $(TEXT) }',
+    description: 'The JSON to send. Variables are replaced in its strings.',
+  },
+});
 
 export const checkList = actions('Check', {
   ...hookFields,

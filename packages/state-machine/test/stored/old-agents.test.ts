@@ -19,12 +19,13 @@ const wordsOf = ({ properties = {}, items, enum: values = [] }: Schema): readonl
   ...values,
 ];
 
-// If this fails, give the new key's row an `agentLevel`. A new field or value cannot have one, so make it a key of its own.
-it('exactly the keys that the agent of 19d03a0 knows need no newer agent, and they have gained no field or value', () => {
+// If this fails, give the new key's row an `agentLevel`. For a new field or value, extend `agentNeeds`.
+it('exactly the keys that the agent of 19d03a0 knows need no newer agent, and their later fields are known', () => {
   const known = readFileSync(new URL('19d03a0/policy-words.golden.txt', import.meta.url), 'utf8');
+  const later = ['checks headers', 'hooks headers', 'hooks body', 'hooks notification'];
   const first = keyRows.filter(([, { agentLevel = 1 }]) => agentLevel < 2);
   const properties = Object.fromEntries(first.map(([key]) => [key, policySchema.properties[key] as Schema]));
-  expect(new Set(wordsOf({ properties }))).toEqual(new Set(known.trim().split('\n')));
+  expect(new Set(wordsOf({ properties }))).toEqual(new Set([...known.trim().split('\n'), ...later]));
 });
 
 describe('a pool with a key that needs agents of level 3', () => {
@@ -81,4 +82,46 @@ describe('a pool with a key that needs agents of level 3', () => {
     const cluster = withLevel(new Cluster('abc', { policy }).report('ab', 'up-to-date'), 'b', 3).apply({ target: 'v2' });
     expect(forecastPool(cluster.snapshot(), { now: cluster.now() })).toMatchObject({ rollout: { left: ['a'] } });
   });
+});
+
+it.each([
+  [['flash', '$(TARGET)'], 3, []],
+  [['flash', '$(TARGET)'], 4, ['a']],
+  [['sh', '-c', 'flash "$TARGET"'], 3, ['a']],
+])('runs %j with an agent of level %d on %j', (apply, agentLevel, updated) => {
+  const cluster = new Cluster('a', { apply }).report('a', 'outdated');
+  const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
+  expect(cluster.patch('a', { metadata: { annotations: { [marks.hostReport]: report } } }).finish()).toEqual(updated);
+});
+
+it.each([
+  [{ notification: true }, '1h', 1, 'AGENT_TOO_OLD'],
+  [{ url: 'http://chat/$(NODE_NAME)' }, '1h', 1, 'AGENT_TOO_OLD'],
+  [{ url: 'http://chat/$(NODE_NAME)' }, undefined, 1, 'HOOK_DUE'],
+  [{ url: 'http://chat/$(NODE)' }, '1h', 1, 'HOOK_DUE'],
+  [{ body: {} }, '1h', 2, 'HOOK_DUE'],
+])('with the hook %j, the timeout %s and an agent of level %d, a node waits with %s', (hook, updateTimeout, agentLevel, code) => {
+  const policy = { ...(updateTimeout && { updateTimeout }), hooks: [{ name: 'chat', url: 'http://chat', ...hook }] };
+  const cluster = new Cluster('a', { policy }).report('a', 'outdated');
+  const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
+  expect(
+    cluster
+      .patch('a', { metadata: { annotations: { [marks.hostReport]: report } } })
+      .settle()
+      .waitsFor('a'),
+  ).toBe(code);
+});
+
+it.each([
+  [3, 'AGENT_TOO_OLD'],
+  [4, 'DONE'],
+])('takes the answer of an agent of level %d to an upToDate with a variable for %s', (agentLevel, code) => {
+  const cluster = new Cluster('a', { upToDate: ['test', '!', '-e', '/pending/$(TARGET)'] }).report('a', 'up-to-date');
+  const report = JSON.stringify({ ...hostReportOf(cluster.node('a')), agentLevel });
+  expect(
+    cluster
+      .patch('a', { metadata: { annotations: { [marks.hostReport]: report } } })
+      .settle()
+      .waitsFor('a'),
+  ).toBe(code);
 });

@@ -1,5 +1,6 @@
 import { nearestName, type schemas } from '@gardener-inplace/api';
 import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
+import { own } from '@gardener-inplace/api/helpers';
 import type { Contradiction, Defect } from '../model/input.js';
 import { describe, invalid, type ErrorType, type FieldError, type Params, type Rule } from '../rule.js';
 
@@ -64,6 +65,13 @@ const typeNames: Readonly<Record<string, string>> = {
   quantity: 'a quantity such as 500m or 2Gi',
 };
 
+/** Fields of an InPlacePool for which quotes would only lead to the next error. */
+const spellings: Readonly<Record<string, string>> = {
+  'spec.reboot': 'write Always, IfRequired or Never',
+  'spec.kubernetesVersion': 'write all three numbers, as in 1.34.3',
+  'spec.interval': 'add a unit, as in 5m',
+};
+
 /** Advice for common YAML mistakes. */
 function typeHint(value: unknown, type: string): string | undefined {
   if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean')) return 'put it in quotes';
@@ -74,7 +82,7 @@ function typeHint(value: unknown, type: string): string | undefined {
 
 const fieldName = /^[A-Za-z]\w*$/;
 
-const fieldOf = ({ path }: StructureProblem): string =>
+const fieldOf = ({ path }: Pick<StructureProblem, 'path'>): string =>
   path
     .map((step, depth) => {
       if (typeof step === 'object') return `[${step.key}]`;
@@ -95,7 +103,11 @@ function explain({ problem, path, value, expected = [], limit = 0 }: StructurePr
         : ['Invalid', { name, suggestion }, `did you mean ${suggestion}?`];
     }
     case 'type':
-      return ['Invalid', { expected: expected.map((type) => typeNames[type]).join(' or ') }, typeHint(value, expected.join())];
+      return [
+        'Invalid',
+        { expected: expected.map((type) => typeNames[type]).join(' or ') },
+        own(spellings, fieldOf({ path })) ?? typeHint(value, expected.join()),
+      ];
     case 'enum':
       return ['NotSupported', { supported: expected }];
     case 'range':

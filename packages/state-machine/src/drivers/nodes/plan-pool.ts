@@ -10,6 +10,7 @@ import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { compatible } from '../../rollout/create.js';
+import type { Call } from '../../rollout/gates/calls/types.js';
 import { needsSlot } from '../../rollout/observe/nodes.js';
 import { budgetWith } from '../../rollout/status/report.js';
 import { poolVersions } from '../../rollout/status/versions.js';
@@ -77,6 +78,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       : [];
   return {
     ...plan,
+    ...(plan.calls && { calls: plan.calls.map((call) => withReadableTarget(call, pool, found.revision)) }),
     isComplete,
     blocker,
     poolStatus,
@@ -110,6 +112,13 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       return summary.report().warnings;
     },
   };
+}
+
+/** The pool no longer says what an update under its former commands was for. */
+function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string): Call {
+  const isFormer = call.kind === 'hook' && call.when === 'after' && (parseTarget(call.target)?.revision ?? revision) !== revision;
+  const { target, kubernetesVersion } = isFormer ? ({} as InPlacePool['spec']) : spec;
+  return { ...call, target: target || kubernetesVersion, kubernetesVersion };
 }
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */

@@ -22,7 +22,7 @@ import { quoted } from '../../rollout/status/evidence.js';
 import { parseTarget, poolId, revisionOf } from './assignment.js';
 import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
-import { type Answer, answerOf, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
+import { agentNeeds, type Answer, answerOf, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
 import { recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
@@ -104,7 +104,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const hasJoinedAhead = (node: Node): boolean =>
     patchesAhead(node, wanted.kubernetesVersion) === 1 &&
     ((record !== undefined && record.completed === pool.metadata?.generation) || (readMarks(node).attempt === undefined && isReached()));
-  const answerFor = (node: Node): Answer => overlapOf(node) ?? (hasJoinedAhead(node) ? 'up-to-date' : answerOf(node, wanted, now));
+  // An agent that does not replace a variable of `upToDate` has answered another question.
+  const toAnswer = agentNeeds({ upToDate: pool.spec.upToDate });
+  const answerFor = (node: Node): Answer =>
+    overlapOf(node) ?? (hasJoinedAhead(node) ? 'up-to-date' : (oldAgentOn(node, toAnswer) ?? answerOf(node, wanted, now)));
   const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
   const unknown = (node: string): Blocker | undefined => {
     const answer = answers.get(node) ?? notSelected(node);
@@ -151,7 +154,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isSoakKept = soaked !== target && soakedAt === undefined && areAllThere && canaries.every(isBack);
   const isNewRollout = soaked !== target && !isSoakKept;
 
-  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(seen(node), policy)]));
+  const needs = agentNeeds(pool.spec, policy);
+  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(seen(node), needs)]));
   const refusalOf = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
     return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);

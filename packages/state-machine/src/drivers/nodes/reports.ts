@@ -1,6 +1,6 @@
 // What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
-import { type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
+import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
+import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
 import { agentProblemsOf } from '../../node/agent-problems.js';
 import { decodeNode } from '../../node/decode.js';
 import { hasOpenAttempt } from '../../node/history.js';
@@ -12,6 +12,7 @@ import { listed, nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { type Key, policyKeys } from '../../policy/keys.js';
 import type { PoolPolicy } from '../../policy/policy.js';
+import type { Check } from '../../policy/values.js';
 import { quoted } from '../../rollout/status/evidence.js';
 import { noProgress } from '../../rollout/record/progress.js';
 import { formatTarget, parseTarget, withoutConflicts } from './assignment.js';
@@ -26,7 +27,7 @@ const kubeletDelay = 5 * minute;
 const answerDelay = 3 * minute;
 
 /** A node's answer, or why there is none. */
-export type Answer = 'up-to-date' | 'outdated' | Blocker<'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
+export type Answer = 'up-to-date' | 'outdated' | Blocker<'AGENT_TOO_OLD' | 'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
 
 /**
  * Why a node that other pools select too does not obey this one. An agent that knows only one pool drops its report, and names the problem.
@@ -89,16 +90,32 @@ export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined 
   return kubelet.value.patch === wanted.value.patch ? 0 : kubelet.value.patch > wanted.value.patch ? 1 : undefined;
 }
 
-/** Why a node must not start under this policy with the agent that it has. Only a report shows the agent's level. */
-export function oldAgentOn(node: Node, policy: PoolPolicy = {}): Blocker | undefined {
-  const keys = Object.keys(policy).filter((key) => {
-    const needed = own<Key>(policyKeys, key)?.agentLevel;
-    const report = needed === undefined ? undefined : hostReportOf(node);
-    return report !== undefined && needed! > (report.agentLevel ?? 1);
-  });
-  return keys.length === 0
-    ? undefined
-    : blocked('AGENT_TOO_OLD', `the agent on ${nameOf(node)} does not know ${listed(keys)} in spec.policy`);
+/** What a pool uses that the first agents do not know, each with the level of agent that it needs. */
+export function agentNeeds(
+  { upToDate, prepare = [], apply = [] }: Pick<InPlacePoolSpec, 'upToDate' | 'prepare' | 'apply'>,
+  policy: PoolPolicy = {},
+): readonly (readonly [string, number])[] {
+  function hasVariables(command: readonly string[]): boolean {
+    const script = scriptIndex(command);
+    return command.some((word, at) => at !== script && replaceVariables(word, () => '') !== word);
+  }
+  // Such an agent would take the whole policy for invalid, and so lose its timeout.
+  const isNew = ({ headers, body, notification, url, query }: Check): boolean =>
+    (headers ?? body ?? notification) !== undefined || /\$\((?!NODE\)|POOL\))/.test(`${url} ${query}`);
+  return [
+    ...Object.keys(policy).map((key) => [`${key} in spec.policy`, own<Key>(policyKeys, key)?.agentLevel ?? 1] as const),
+    ...(policy.updateTimeout !== undefined && [...(policy.checks ?? []), ...(policy.hooks ?? [])].some(isNew)
+      ? [['all fields and variables of the checks and hooks', 2] as const]
+      : []),
+    ...([upToDate, prepare, apply].some(hasVariables) ? [['variables in arguments', 4] as const] : []),
+  ].filter(([, level]) => level > 1);
+}
+
+/** Why a node must not start with the agent that it has. Only a report shows the agent's level. */
+export function oldAgentOn(node: Node, needs: ReturnType<typeof agentNeeds>): Blocker<'AGENT_TOO_OLD'> | undefined {
+  const report = needs.length === 0 ? undefined : hostReportOf(node);
+  const unknown = needs.flatMap(([what, level]) => (report !== undefined && level > (report.agentLevel ?? 1) ? what : []));
+  return unknown.length === 0 ? undefined : blocked('AGENT_TOO_OLD', `the agent on ${nameOf(node)} does not know ${listed(unknown)}`);
 }
 
 /** Whether the agent has run the commands for this target to their end. */

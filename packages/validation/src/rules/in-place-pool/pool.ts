@@ -1,5 +1,6 @@
 // What an InPlacePool may ask of the controller, of other pools, and while its rollout runs. If a rule fails, no node of the pool starts.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
+import { mayBeCode, scriptIndex, unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, textOf } from '../../model/input.js';
 import { type Block, fieldPath, type FieldPath, forbidden, invalid, type Rule } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
@@ -45,6 +46,32 @@ export const ownSecretsOnly: Rule<InPlacePoolState> = {
       const isOwn = secret === undefined || namespace === undefined || textOf(secret)?.startsWith(`${namespace}/`) === true;
       return isOwn ? [] : [forbidden(path.child('secret'), secret, { namespace })];
     }),
+};
+
+function pastesTarget(command: readonly string[]): boolean {
+  const script = scriptIndex(command);
+  return command.some((word, at) => at !== script && /\$\((INPLACE_)?TARGET\)/.test(word) && mayBeCode(command, at));
+}
+
+/** A query with `$NODE_NAME` matches no series, and so would pass while the node's alert fires. */
+export const replacedVariables: Rule<InPlacePoolState> = {
+  id: 'V-POOL-14',
+  sentence: 'A pool writes each variable so that its value arrives as text.',
+  condition:
+    'Invalid at a url, query, headers or body with a look-alike such as `$NODE_NAME`, and at a command that may run its target as code.',
+  exceptions: 'A query may refer to a named group of its own. A notification only gets a warning.',
+  source,
+  messages: { 'V-POOL-14': '{detail}' },
+  check: ({ pool }) => [
+    ...inActions(pool, (action, path) =>
+      unreplacedVariables(memberAt(action, 'notification') === true ? {} : action).map(([field, detail]) =>
+        invalid(path.child(field), undefined, { detail }),
+      ),
+    ),
+    ...(['upToDate', 'prepare', 'apply'] as const)
+      .filter((key) => /[^\w .,:+=@/-]/.test(pool.spec.target ?? '') && pastesTarget(pool.spec[key] ?? []))
+      .map((key) => invalid(spec.child(key), undefined, { detail: 'may run $(TARGET) as code; use a script with "$TARGET"' })),
+  ],
 };
 
 /** The shortest way from a pool back to this one, along `after`. */
@@ -113,6 +140,7 @@ export const inPlacePoolRules: Block<InPlacePoolState> = [
   poolInterval,
   noControllerCommands,
   ownSecretsOnly,
+  replacedVariables,
   noOwnerOfPool,
   noCycleOfPools,
   pendingPoolVersion,

@@ -8,7 +8,8 @@ import {
   orderVersions,
   parseVersion,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode, matches, sameContent, selectsNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, matches, sameContent, scriptIndex, selectsNode, unreplacedVariables } from '@gardener-inplace/api/helpers';
+import { entriesOf, memberAt, textOf } from '../../model/input.js';
 import type { InPlacePoolState } from './form.js';
 
 const kubeletLabel = /^(?:(?:beta\.)?kubernetes\.io\/(?:os|arch)|kubernetes\.io\/hostname|beta\.kubernetes\.io\/instance-type)$/;
@@ -43,21 +44,63 @@ export const forgottenLabels = ({ spec: { nodeSelector } }: InPlacePool): readon
     ? ['spec.nodeSelector.matchLabels: a key without a value is dropped, so more nodes are selected']
     : [];
 
-const needsShell = (command: readonly string[]): boolean =>
-  !command.some((word) => /^-[a-z]*c/.test(word)) &&
-  (command[0]?.includes(' ') === true || command.some((word) => /^(?:&&|\|\|?|>>?)$|\$\{?(?:TARGET|KUBERNETES_VERSION)/.test(word)));
+function slipIn(command: readonly string[], spec: InPlacePoolSpec): string | undefined {
+  const [[program = ''], script] = [command, scriptIndex(command)];
+  const words = command.filter((_, at) => at !== script);
+  const unset = Object.entries({ TARGET: spec.target, KUBERNETES_VERSION: spec.kubernetesVersion }).find(
+    ([name, value]) => !value && words.some((word) => word.includes(`$(${name})`)),
+  );
+  if (unset !== undefined) return `$(${unset[0]}) is empty in this pool`;
+  if (command.some((word) => secretInUrl.test(word))) return 'every node can read this token; keep it in a file on the hosts';
+  if (/^\w+=/.test(program)) return 'a variable is no program; write [env, NAME=VALUE, PROGRAM]';
+  if (script >= 0 && script < command.length - 1 && !/[\s$]/.test(command[script]!))
+    return "the shell runs only the first word after -c; write [sh, -c, 'COMMAND ARGUMENTS']";
+  const needsShell = script < 0 && (program.includes(' ') || command.some((word) => /^(?:&&|\|\|?|>>?)$/.test(word)));
+  return needsShell ? "no shell reads this; give each argument by itself, or write [sh, -c, 'COMMAND']" : undefined;
+}
+
+/** The address of a chat's webhook is its password. */
+const secretInUrl =
+  /[?&][\w-]{0,30}(?:token|key|sig|signature|secret|password)=(?!\$)|:\/\/[^\s/:@]+:[^\s/@$]+@|hooks\.slack\.com\/|\/api\/webhooks\/|\/webhookb2\/|\/bot\d+:|\.\w+(?::\d+)?\/hooks\/[a-z\d]{20}/i;
+
+/** Such as kured's `$NODE_ID`, which would match no series. `label_replace` has references to its groups. */
+function foreignVariable(action: unknown): string | undefined {
+  const [query = '', ...others] = ['query', 'url'].map((key) => textOf(memberAt(action, key)));
+  const text = [query, ...others, JSON.stringify(memberAt(action, 'headers'))].join(' ');
+  return [...text.matchAll(/\$\{?([A-Z][A-Z\d_]+)\b\}?/g)].find(([, name]) => !query.includes(`<${name}>`))?.[0];
+}
+
+const callWarnings = ({ policy }: InPlacePoolSpec): readonly string[] =>
+  ['checks', 'hooks'].flatMap((list) =>
+    entriesOf(memberAt(policy, list)).flatMap((action, at) => {
+      const headers = Object.entries(memberAt(action, 'headers') ?? {}).flatMap(([name, value]) =>
+        String(value).includes('$(') ? [] : name,
+      );
+      const place = `spec.policy.${list}[${at}]`;
+      const [[[field, misspelt] = []], foreign] = [unreplacedVariables(action), foreignVariable(action)];
+      if (misspelt !== undefined) return memberAt(action, 'notification') === true ? `${place}.${field}: ${misspelt}` : [];
+      if (foreign !== undefined) return `${place}: ${foreign} is sent as it is; variables are written like $(NODE_NAME)`;
+      if (secretInUrl.test(textOf(memberAt(action, 'url')) ?? ''))
+        return `${place}.url: every node can read this token; put the address into a Secret under the key url`;
+      return headers.some((name) => /token|key|secret/i.test(name)) ? `${place}.headers: every node can read this token; use secret` : [];
+    }),
+  );
 
 /** YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would then ask for the update. */
 const lacksNegation = (command: readonly string[]): boolean =>
-  command[0] === 'test' && !command.includes('!') && command.some((word) => word === '' || word.endsWith('/reboot-required'));
+  command[0] === 'test' &&
+  !command.includes('!') &&
+  command.some((word) => /^-[ef]$/.test(word)) &&
+  command.some((word) => word === '' || word.endsWith('/reboot-required'));
 
 const commandWarnings = (spec: InPlacePoolSpec): readonly string[] => [
   ...(lacksNegation(spec.upToDate)
-    ? ["spec.upToDate: must exit with 0 if no update is needed; if you meant a !, write '!' in quotes"]
+    ? ["spec.upToDate: must exit with 0 if no update is needed, unlike kured's; write [test, '!', …], with the quotes"]
     : []),
-  ...(['upToDate', 'prepare', 'apply'] as const)
-    .filter((key) => needsShell(spec[key] ?? []))
-    .map((key) => `spec.${key}: no shell reads this; give each argument by itself, or write [sh, -c, 'COMMAND']`),
+  ...unreplacedVariables(spec).map(([key, detail]) => `spec.${key}: ${detail}`),
+  ...(['upToDate', 'prepare', 'apply'] as const).flatMap((key) =>
+    [slipIn(spec[key] ?? [], spec) ?? []].flat().map((slip) => `spec.${key}: ${slip}`),
+  ),
 ];
 
 const unusedLimits = ({ orchestrationType, policy }: InPlacePoolSpec): readonly string[] =>
@@ -130,6 +173,7 @@ export function poolWarnings(state: InPlacePoolState, nodes: readonly Node[], kn
     ...missing.map((name) => `spec.after: no node starts until a pool ${name} exists and is complete`),
     ...workersFirst(state, nodes),
     ...commandWarnings(pool.spec),
+    ...callWarnings(pool.spec),
     ...unusedLimits(pool.spec),
   ];
 }

@@ -25,6 +25,9 @@ const complete = {
     excludedDays: '2026-12-24',
     drainDespiteImpossibleBudgets: true,
     checks: [{ name: 'alerts', url, query: 'ALERTS{\nseverity="critical"}', secret: 'inplace/token' }],
+    hooks: [
+      { name: 'chat', url, notification: true, headers: { 'X-Scope-OrgID': 'a' }, body: { cards: [{ text: '$(TEXT)', wrap: true }] } },
+    ],
   },
 };
 
@@ -57,6 +60,7 @@ const malformed: readonly (readonly [refusal: string, spec: object, name?: strin
   ['spec.policy.canary', { policy: { canary: '1' } }],
   ['spec.policy.maxUnavailable', { policy: { maxUnavailable: 'half' } }],
   ['spec.policy.maxUnavailablePer', { policy: { maxUnavailablePer: { rack: 'one' } } }],
+  ['needs a unit', { policy: { soak: 600 } }],
   ['spec.policy.order: Unsupported', { policy: { order: 'random' } }],
   ['spec.policy.window', { policy: { window: 22 } }],
   ['spec.policy.drainDespiteImpossibleBudgets', { policy: { drainDespiteImpossibleBudgets: 'yes' } }],

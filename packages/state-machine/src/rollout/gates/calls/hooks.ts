@@ -67,9 +67,10 @@ function eventOf({ given, context, verdicts }: HookFacts, node: string, told: Ho
 }
 
 /** @param names the policy's hooks for the entry's event. One that was taken out of the policy is no longer due. */
-function answered({ answers }: StartContext, entry: HookedNode, names: readonly string[]): HookedNode {
+function answered({ answers, policy }: StartContext, entry: HookedNode, names: readonly string[]): HookedNode {
   const answer = own(answers, idOf(entry));
-  const due = entry.due.slice(answer?.isOk === true ? 1 : 0).filter((name) => names.includes(name));
+  const isNotification = policy.hooks?.some(({ name, notification }) => name === entry.due[0] && notification === true);
+  const due = entry.due.slice(answer?.isOk === true || (answer && isNotification) ? 1 : 0).filter((name) => names.includes(name));
   return { ...entry, due, failure: due[0] === entry.due[0] ? (answer ? detailOf(answer) : entry.failure) : undefined };
 }
 

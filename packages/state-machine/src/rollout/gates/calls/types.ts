@@ -5,7 +5,8 @@ type CallOutcome = 'updated' | 'failed' | 'cancelled';
 
 /**
  * A check or hook whose answer a plan needs. Make the call, and pass its answer to later plans for as long as they list it. Repeat a check,
- * or a hook that failed, only after a plan that had the last answer was stored. Never run two hooks of a pool at once.
+ * or a hook that failed, only after a plan that had the last answer was stored. Never run two hooks of a pool at once. Answer a
+ * notification at once and send it in the background: any answer ends it.
  */
 export interface Call {
   /** The key of its answer. It changes when an earlier answer no longer counts. */
@@ -16,6 +17,8 @@ export interface Call {
   readonly node: string;
   /** What the node is to run. A conductor does not know it. */
   readonly target?: string | undefined;
+  /** That of an InPlacePool. */
+  readonly kubernetesVersion?: string | undefined;
   /** How many other nodes of the pool are away for their update, failed ones included. */
   readonly othersAway: number;
   /** Only for a hook after a node. */

@@ -1,0 +1,103 @@
+import { describe, expect, it } from '@jest/globals';
+import { replaceVariables, scriptIndex, unreplacedVariables, versionsText } from '../../src/helpers/variables.js';
+
+it('replaces known names once, under their former names too', () => {
+  const values: Record<string, string> = { NODE_NAME: 'a', TARGET: '$(POOL) $&', POOL: 'b' };
+  const text = '$(NODE_NAME) $(NODE) $(INPLACE_NODE) $(TARGET) $(WHEN) $(date) $(constructor)';
+  expect(replaceVariables(text, (name) => values[name])).toBe('a a a $(POOL) $& $(WHEN) $(date) $(constructor)');
+});
+
+it.each([
+  ['sh -c CODE', 2],
+  ['/bin/bash -euo pipefail -c CODE name', 4],
+  ['bash -c -e CODE', 3],
+  ['chroot /host sh -ec CODE', 4],
+  ['su root -c CODE', 3],
+  ['python3 -c CODE', 2],
+  ['perl -le CODE', 2],
+  ['bash +e --rcfile f -cE CODE', 5],
+  ['python3 -W ignore -c CODE', 4],
+  ['node -p CODE', 2],
+  ['env -S CODE', 2],
+  ['flock -w 5 /run/lock -c CODE', 5],
+  ['nix-shell shell.nix --run CODE', 3],
+  ['flock /run/lock flash -c word', -1],
+  ['env A=b grep -c word', -1],
+  ['kubectl get node -oname a', -1],
+  ['bash update.sh -c config', -1],
+  ['grep -c word file', -1],
+  ['sh -c', -1],
+])('finds the script of %s at %d', (command, index) => {
+  expect(scriptIndex(command.split(' '))).toBe(index);
+});
+
+describe('a variable that would not be replaced', () => {
+  it.each([
+    '$NODE_NAME',
+    '${NODE_NAME}',
+    '$NODE',
+    '$node',
+    '$INPLACE_NODE',
+    '$(node_name)',
+    '$( NODE )',
+    '{{ .NodeName }}',
+    '{node}',
+    '%NODE%',
+    '{{ $labels.node }}',
+    '<NODE_NAME>',
+    '${ NODE_NAME }',
+    '[[node]]',
+    '%24%28NODE_NAME%29',
+    '{{ .Node.Name }}',
+    '{{ .NodeName | quote }}',
+    '<node-name>',
+    '$$(NODE_NAME)',
+  ])('is named if it is written %s', (spelling) => {
+    const detail = `has ${spelling}, which is not replaced; write $(NODE_NAME)`;
+    const check = { url: `http://a/${spelling}`, query: `up{node="${spelling}"}`, headers: { a: spelling } };
+    expect(unreplacedVariables(check)).toEqual(Object.keys(check).map((field) => [field, detail]));
+  });
+
+  it.each([
+    [{ apply: ['flash', '--to=$TARGET'] }, 'write $(TARGET)'],
+    [{ command: ['./check', '${INPLACE_POOL}'] }, 'write $(POOL)'],
+    [{ apply: ['sh', '-c', 'flash $(TARGET)'] }, 'write "$TARGET"'],
+    [{ upToDate: ['sh', '-c', 'echo $(POOL)'] }, 'write "$POOL"'],
+    [{ command: ['sh', '-c', 'echo $(NODE_NAME)'] }, 'write "$NODE_NAME"'],
+    [{ upToDate: ['sh', '-c', 'test -e "$NODE"'] }, 'write "$NODE_NAME"'],
+    [{ apply: ['env', 'TARGET=${TARGET}', 'flash'] }, 'write $(TARGET)'],
+    [{ command: ['kubectl', 'get', 'node', '$node'] }, 'write $(NODE_NAME)'],
+    [{ query: 'up{node="(NODE_NAME)"}' }, 'write $(NODE_NAME)'],
+    [{ query: 'up{node="NODE_NAME"}' }, 'write $(NODE_NAME)'],
+    [{ body: { a: ['${TARGET}'] } }, 'write $(TARGET)'],
+    [{ apply: ['flash', '$node_name'] }, 'write $(NODE_NAME)'],
+    [{ apply: ['/opt/$(TARGET)/flash'] }, 'make it an argument'],
+    [{ apply: ['flash', '$(OUTCOME)'] }, 'only checks and hooks get'],
+  ])('is named in %j', (subject, advice) => {
+    expect(unreplacedVariables(subject)).toEqual([[Object.keys(subject)[0], expect.stringContaining(advice)]]);
+  });
+
+  it.each([
+    { query: 'up{node="$(NODE_NAME)", pool=~"^$(POOL)$", old="$(NODE)"}' },
+    { query: 'label_replace(up, "a", "$1 ${2} $node", "instance", "(?P<node>.*):(.*)")' },
+    { url: 'https://a/?$filter=a&$text=b', body: { $schema: 'a', price: '$5' } },
+    { apply: ['sh', '-c', 'v=${KUBERNETES_VERSION#v}; NODE=a; echo "$TARGET" $NODE $(node --version) $(date)', 'sh', '$(TARGET)'] },
+    { command: ['sh', '-c', 'echo $(NODE) $(POOL) "$INPLACE_NODE"'] },
+    { upToDate: ['jq', '--arg', 'node', '$(NODE_NAME)', '.[$node]', '--format={{.Target}}'] },
+    { command: ['ssh', '$(NODE)', 'for POOL in $(ceph osd pool ls); do ceph osd pool set $POOL; done'] },
+    { body: { query: 'mutation($node: String!) { a(node: $node) }' } },
+    { command: ['watch', './check "$INPLACE_NODE"'] },
+    { command: ['sh', '-c', '. ./env.sh; echo $NODE'] },
+    { command: ['sh', '-c', 'while read -r a NODE; do echo $NODE; done'] },
+    { command: ['sh', '-c', 'echo ${NODE:-$INPLACE_NODE}'] },
+    { command: ['kubectl', '-o', 'go-template={{range $node := .items}}{{$node.spec}}{{end}}'] },
+    { query: 'ready<target or up{kind="NODE", a="(POOL|DISK)"}' },
+    { target: '$NODE_NAME' },
+  ])('is not found in %j', (subject) => {
+    expect(unreplacedVariables(subject)).toEqual([]);
+  });
+});
+
+it('describes only what looks like a version', () => {
+  expect([versionsText('v1.36.2', '1592.4.0'), versionsText(1, '$(reboot)')]).toEqual(['kubelet 1.36.2, OS 1592.4.0', undefined]);
+});

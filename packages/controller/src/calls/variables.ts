@@ -1,0 +1,84 @@
+// What a check or hook learns, and how each value reaches it as text.
+import { isRecord } from '@gardener-inplace/api';
+import { mayBeCode, replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
+import type { Call } from '@gardener-inplace/state-machine';
+import { CallFailure } from './failure.js';
+
+/** A call with the name of its pool. */
+export type PoolCall = Call & { readonly pool: string };
+
+const endings = { updated: 'has finished', failed: 'has failed', cancelled: 'was cancelled' } as const;
+
+function textOf({ when, pool, node, target, othersAway, outcome }: PoolCall): string {
+  const news = when === 'before' ? 'is about to start' : outcome === undefined ? 'has ended' : endings[outcome];
+  const others = othersAway === 0 ? 'No other node is' : othersAway === 1 ? '1 other node is' : `${othersAway} other nodes are`;
+  return `The update of node ${node} in pool ${pool}${target ? ` to ${target}` : ''} ${news}. ${others} away.`;
+}
+
+const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
+  NODE_NAME: call.node,
+  POOL: call.pool,
+  TARGET: call.target ?? '',
+  // The target of Gardener's pools begins with it.
+  KUBERNETES_VERSION: call.kubernetesVersion ?? /^kubelet ([^,]+)/.exec(call.target ?? '')?.[1] ?? '',
+  WHEN: call.when,
+  OUTCOME: call.outcome ?? '',
+  OTHERS_AWAY: String(call.othersAway),
+  TEXT: textOf(call),
+});
+
+/** Every variable is set, so that none is inherited from the hook that started this process. */
+export function environmentOf(call: PoolCall): Readonly<Record<string, string>> {
+  const values = valuesOf(call);
+  return {
+    ...values,
+    ...Object.fromEntries(Object.entries({ NODE: call.node, ...values }).map(([name, value]) => [`INPLACE_${name}`, value])),
+  };
+}
+
+/** What a value must not be or contain: it would end a quoted string, or be read as a path. */
+const unsafe = { url: /^\.\.?$/, query: /["'`\\\p{Cc}]/u, header: /[^ -~]/, argument: /\0/, script: /\0/ };
+
+const isInPattern = (query: string, name: string): boolean => new RegExp(`[=!]~\\s*["'\`][^"'\`]*\\$\\(${name}\\)`).test(query);
+
+/** @throws CallFailure if a value does not fit the place, or a check would ask about nothing. */
+export const expand = (text: string, call: PoolCall, place: keyof typeof unsafe, isCode = false): string =>
+  replaceVariables(text, (name, written) => {
+    // These two were always replaced in a script, and are harmless there.
+    if (place === 'script' && written !== 'NODE' && written !== 'POOL') return undefined;
+    const [value, isName] = [valuesOf(call)[name]!, name === 'NODE_NAME' || name === 'POOL'];
+    if (isName && !/^\w[\w.-]*$/.test(value)) throw new CallFailure(`cannot use this name for $(${written})`);
+    if (value === '' && call.kind === 'check') throw new CallFailure(`has no value for $(${written})`);
+    if (unsafe[place].test(value)) throw new CallFailure(`cannot use the value of $(${written}) in its ${place}`);
+    if (isCode && /[^\w .,:+=@/-]/.test(value)) throw new CallFailure(`cannot use the value of $(${written}) where it may be read as code`);
+    // In a regular expression, `1.34.3+k3s1` would not match itself.
+    if (place === 'query' && isInPattern(text, written) && /[+*?()[\]{}|^$]/.test(value))
+      throw new CallFailure(`cannot use the value of $(${written}) inside a pattern`);
+    return place === 'url' ? encodeURIComponent(value) : value;
+  });
+
+export function wordsOf(command: readonly string[], call: PoolCall): readonly string[] {
+  const script = scriptIndex(command);
+  return command.map((word, at) => (at === 0 ? word : expand(word, call, at === script ? 'script' : 'argument', mayBeCode(command, at))));
+}
+
+export const headersOf = (call: PoolCall): Readonly<Record<string, string>> =>
+  Object.fromEntries(Object.entries(call.action.headers ?? {}).map(([name, value]) => [name.toLowerCase(), expand(value, call, 'header')]));
+
+/** Slack and Mattermost show the `text` of the default, and ignore the rest. */
+export function bodyOf(call: PoolCall): object {
+  const { name, when, pool, node, target, othersAway, outcome, action } = call;
+  const values = valuesOf(call);
+  function fill(value: unknown): unknown {
+    if (typeof value === 'string') return replaceVariables(value, (key) => values[key]);
+    if (Array.isArray(value)) return value.map(fill);
+    return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fill(each)])) : value;
+  }
+  return (fill(action.body) as object | undefined) ?? { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
+}
+
+/** Equal for checks that send the same request. An address in a Secret may name the node, and a command always learns it. */
+export function requestKeyOf({ action: { url, query, headers, secret, secretDirectory }, id, timeoutMilliseconds }: Call): string {
+  const key = JSON.stringify([url, query, headers, secret, secretDirectory, timeoutMilliseconds]);
+  return url === undefined || replaceVariables(key, (name) => (name === 'POOL' ? undefined : '')) !== key ? id : key;
+}
