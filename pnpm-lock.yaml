@@ -198,6 +198,9 @@ importers:
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster
@@ -246,16 +249,16 @@ importers:
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../validation
-    devDependencies:
-      '@gardener-inplace/test-cluster':
-        specifier: workspace:^
-        version: link:../test-cluster
       '@peculiar/x509':
         specifier: ^2.2.0
         version: 2.2.0
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2
+    devDependencies:
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../test-cluster
 
   packages/admission-handlers:
     dependencies:
@@ -696,6 +699,9 @@ importers:
       '@gardener-inplace-examples/dashboard':
         specifier: workspace:^
         version: link:../../examples/dashboard
+      '@gardener-inplace-examples/playground':
+        specifier: workspace:^
+        version: link:../../examples/playground
       '@gardener-inplace-tools/agent-binary':
         specifier: workspace:^
         version: link:../generate/agent-binary

@@ -3,9 +3,11 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { featureGateWarnings } from '@gardener-inplace/admission-handlers';
 import { createKubeClient, type ProgramContext, runProgram, StartError, waitForSync } from '@gardener-inplace/kube-runtime';
+import { readCertificate } from './certificate.js';
 import { type AdmissionConfig, defaultPorts, readAdmissionConfig } from './config.js';
 import { poolRoutes } from './in-place-pools.js';
-import { startAdmissionServer } from './server.js';
+import { selfSigned } from './self-signed.js';
+import { openServer } from './server.js';
 import { openWebhook, type Webhook } from './webhook.js';
 
 const { version } = createRequire(import.meta.url)('../package.json') as { readonly version: string };
@@ -23,7 +25,9 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
   const listening = (): string | undefined => (isListening ? undefined : 'not listening yet');
   async function serve(routes: Webhook['routes'], isReady: () => boolean): Promise<void> {
     const tls = certificateFile === undefined || keyFile === undefined ? undefined : { certificateFile, keyFile };
-    const server = await startAdmissionServer({ routes, tls, port, log, isReady, observer });
+    const pair = await (config.selfSigned === true ? selfSigned(client, log, signal) : tls && readCertificate(tls));
+    if (signal.aborted) return;
+    const server = await openServer({ routes, tls, port, log, isReady, observer }, pair);
     defer('server', () => server.stop());
     isListening = true;
     log.info({ url: server.url }, 'Webhook started');

@@ -20,6 +20,8 @@ export interface AdmissionConfig {
   readonly certificateFile?: string;
   /** Path of the certificate's key. */
   readonly keyFile?: string;
+  /** With `inPlacePools`: make a certificate at the start, and add it to the webhook's registration. Default: false. */
+  readonly selfSigned?: boolean;
   /** Spelling of field names in messages. Default: `shipped`. */
   readonly vocabulary?: 'gep' | 'shipped';
   /** Also refuse risky changes that Gardener accepts. Default: false. */
@@ -47,6 +49,7 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
   probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081.'),
   certificateFile: string('Path of the serving certificate in PEM. Default: plain HTTP on loopback.'),
   keyFile: string("Path of the certificate's key in PEM. Required with `certificateFile`."),
+  selfSigned: boolean("With `inPlacePools`: make a certificate at the start, and add it to the webhook's registration. Default: false."),
   vocabulary: { enum: ['gep', 'shipped'], description: 'Spelling of field names in messages. Default: shipped.' },
   strict: boolean('Also refuse risky changes that Gardener accepts. Default: false.'),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
@@ -82,6 +85,9 @@ const format = defineConfig<AdmissionConfig>(admissionConfigSchema, ({ kubernete
   ...versionProblems('kubernetesVersion', kubernetesVersion),
   ...portProblems('port', rest),
   ...questionProblems('questions', rest),
+  ...(rest['selfSigned'] === true && (rest['inPlacePools'] !== true || certificateFile !== undefined)
+    ? [{ path: 'selfSigned', detail: 'needs inPlacePools, and no certificateFile', help: 'remove it, and give the webhook a certificate' }]
+    : []),
   ...((certificateFile === undefined) === (keyFile === undefined)
     ? []
     : [{ path: 'certificateFile', detail: 'must be set together with keyFile', help: 'set both, or neither for plain HTTP on loopback' }]),

@@ -2,6 +2,7 @@
 import { inPlacePoolHandler, reviewRoute } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
 import { type AccessRule, type KubeClient, listAll, type Logger } from '@gardener-inplace/kube-runtime';
+import { selfSignedName } from './self-signed.js';
 import { targetOf } from './webhook-configuration.js';
 import type { WebhookPlace } from './webhook-options.js';
 import type { Webhook } from './webhook.js';
@@ -39,14 +40,15 @@ export function poolRoutes(client: KubeClient, log: Logger): Webhook['routes'] {
   return { [path]: reviewRoute(handler, (err, uid) => log.error({ err, uid }, 'Admission request could not be checked')) };
 }
 
-export const poolWebhookConfiguration = (at: WebhookPlace, authority: string) => ({
+/** @param authority undefined if the pods make their own certificates */
+export const poolWebhookConfiguration = (at: WebhookPlace, authority: string | undefined) => ({
   apiVersion: 'admissionregistration.k8s.io/v1',
   kind: 'ValidatingWebhookConfiguration',
-  metadata: { name: 'gardener-inplace-pools' },
+  metadata: { name: authority === undefined ? selfSignedName : 'gardener-inplace-pools' },
   webhooks: [
     {
       name: `${plural}.inplace.gardener.cloud`,
-      clientConfig: { ...targetOf(at, path), caBundle: Buffer.from(authority).toString('base64') },
+      clientConfig: { ...targetOf(at, path), ...(authority && { caBundle: Buffer.from(authority).toString('base64') }) },
       // The controller applies the same rules, and the webhook may be down because of the rollout that someone wants to stop.
       failurePolicy: 'Ignore',
       rules: [{ apiGroups: [group], apiVersions: [version], operations: ['CREATE', 'UPDATE'], resources: [plural] }],

@@ -3,7 +3,7 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import type { AddressInfo } from 'node:net';
 import type { Answer, Route } from '@gardener-inplace/admission-handlers';
 import type { Logger, WebhookObserver } from '@gardener-inplace/kube-runtime';
-import { type CertificateFiles, readCertificate, watchCertificate } from './certificate.js';
+import { type CertificateFiles, type CertificatePair, readCertificate, watchCertificate } from './certificate.js';
 import { limitConnections } from './connections.js';
 import { createShares, defaultBodyBytes, readBody, type Share } from './memory.js';
 
@@ -57,20 +57,24 @@ const after = (milliseconds: number, run: () => void): NodeJS.Timeout => setTime
  * const server = await startAdmissionServer({ routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) }, tls, log });
  */
 export async function startAdmissionServer(options: AdmissionServerOptions): Promise<AdmissionServer> {
+  return openServer(options, options.tls === undefined ? undefined : await readCertificate(options.tls));
+}
+
+/** `startAdmissionServer` with a certificate that may have no files. */
+export async function openServer(options: AdmissionServerOptions, pair: CertificatePair | undefined): Promise<AdmissionServer> {
   const { tls, port = 9443, log, certificatePollMilliseconds = 10_000, observer } = options;
   const { deadlineMilliseconds = defaultDeadlineMilliseconds } = options;
   const newShare = createShares(options.maximumBodyBytes);
   const listener: RequestListener = (request, response) => {
     if (!request.socket.destroyed) void serve(request, response, options, newShare(), () => !server.listening);
   };
-  const pair = tls === undefined ? undefined : await readCertificate(tls);
   if (pair !== undefined) observer?.certificateRead(true);
   const server: Server | TlsServer = pair === undefined ? createHttpServer(listener) : createTlsServer(pair, listener);
   server.headersTimeout = 32_000;
   server.requestTimeout = 32_000;
   server.keepAliveTimeout = 90_000;
   const closeConnections = limitConnections(server);
-  const host = options.host ?? (tls === undefined ? '127.0.0.1' : undefined);
+  const host = options.host ?? (pair === undefined ? '127.0.0.1' : undefined);
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, host, resolve));
   const stopWatching =
     tls === undefined || pair === undefined
@@ -85,7 +89,7 @@ export async function startAdmissionServer(options: AdmissionServerOptions): Pro
         });
   const bound = (server.address() as AddressInfo).port;
   return {
-    url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${bound}`,
+    url: `${pair === undefined ? 'http' : 'https'}://127.0.0.1:${bound}`,
     port: bound,
     stop: async () => {
       stopWatching();

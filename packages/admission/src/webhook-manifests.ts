@@ -9,6 +9,7 @@ import {
 import { type AdmissionConfig, admissionFields, defaultPorts, portProblems, questionProblems, versionProblems } from './config.js';
 import { poolWebhookAccess, poolWebhookConfiguration } from './in-place-pools.js';
 import { admissionAccess } from './questions.js';
+import { selfSignedAccess, selfSignedAdmission } from './self-signed.js';
 import { webhookConfiguration } from './webhook-configuration.js';
 import { authorityProblems, authoritySchema, questionsSchema } from './webhook-options.js';
 
@@ -19,8 +20,8 @@ export interface WebhookManifestOptions {
   /** Namespace that the webhook runs in. */
   readonly namespace: string;
   /** The webhook's configuration. `questions` also decides its rights and what the API server sends to it. */
-  readonly config: Omit<AdmissionConfig, 'kubeconfig' | 'server' | 'certificateFile' | 'keyFile'>;
-  /** PEM of the CA that signed the serving certificate. */
+  readonly config: Omit<AdmissionConfig, 'kubeconfig' | 'server' | 'certificateFile' | 'keyFile' | 'selfSigned'>;
+  /** PEM of the CA that signed the serving certificate. With `inPlacePools` it may be `self-signed`: each pod then makes its own. */
   readonly authority: string;
   /** TLS Secret with a certificate for `gardener-inplace-admission.NAMESPACE.svc`. Default: `gardener-inplace-admission-tls`. */
   readonly tlsSecret?: string;
@@ -42,7 +43,14 @@ const tlsFolder = '/etc/gardener-inplace-tls';
 const targetFolder = '/etc/gardener-inplace-target';
 
 const { string, label, name, fixedPort, object } = configTypes;
-const { kubeconfig: _kubeconfig, server: _server, certificateFile: _certificate, keyFile: _key, ...podFields } = admissionFields;
+const {
+  kubeconfig: _kubeconfig,
+  server: _server,
+  certificateFile: _certificate,
+  keyFile: _key,
+  selfSigned: _own,
+  ...podFields
+} = admissionFields;
 
 const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
   image: configTypes.image('The image that you built from the Dockerfile.'),
@@ -66,13 +74,15 @@ const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
 
 const format = defineConfig<WebhookManifestOptions>(
   object('Options of webhookManifests.', fields, ['image', 'namespace', 'config', 'authority']),
-  ({ config, authority }) => {
+  ({ config, authority, target, tlsSecret }) => {
     const { kubernetesVersion, ...rest } = (config ?? {}) as Record<string, unknown>;
     return [
       ...versionProblems('config.kubernetesVersion', kubernetesVersion),
       ...portProblems('config.port', rest),
       ...questionProblems('config.questions', rest),
-      ...authorityProblems(authority),
+      ...(authority === 'self-signed' && rest['inPlacePools'] === true && (target ?? tlsSecret) === undefined
+        ? []
+        : authorityProblems(authority)),
     ];
   },
 );
@@ -88,10 +98,10 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
   const { image, namespace, config, authority, target } = format.check(options, 'webhookManifests');
   const { tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
   const { kubernetesVersion: version, featureGates = {}, questions, port = defaultPorts.port, probePort = defaultPorts.probePort } = config;
+  const selfSigned = authority === 'self-signed';
   const file: AdmissionConfig = {
     ...config,
-    certificateFile: `${tlsFolder}/tls.crt`,
-    keyFile: `${tlsFolder}/tls.key`,
+    ...(selfSigned ? { selfSigned } : { certificateFile: `${tlsFolder}/tls.crt`, keyFile: `${tlsFolder}/tls.key` }),
     ...(target && { kubeconfig: `${targetFolder}/kubeconfig` }),
   };
   const workload = programManifests({
@@ -107,21 +117,23 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
     toleratesCordon: config.inPlacePools,
     httpsPort: port,
     secrets: {
-      tls: { secretName: tlsSecret, mountPath: tlsFolder },
+      ...(!selfSigned && { tls: { secretName: tlsSecret, mountPath: tlsFolder } }),
       ...(target && { target: { secretName: target.secret, mountPath: targetFolder } }),
     },
   });
+  const poolRules = [...poolWebhookAccess, ...(selfSigned ? [selfSignedAccess] : [])];
+  const guard = selfSigned ? selfSignedAdmission(`system:serviceaccount:${namespace}:${program}`) : [];
   const access = accessManifests({
     program,
-    ...(config.inPlacePools ? { name: `${program}:in-place-pools`, rules: poolWebhookAccess } : { rules: admissionAccess(questions) }),
+    ...(config.inPlacePools ? { name: `${program}:in-place-pools`, rules: poolRules } : { rules: admissionAccess(questions) }),
     subject: target ? { kind: 'User', name: target.user } : { kind: 'ServiceAccount', name: program, namespace },
   });
   // A hosted API server would look a Service up among its own objects, but it can use the DNS of the cluster that hosts it.
   const at = target ? { url: `https://${program}.${namespace}.svc` } : { service: { namespace, name: program } };
   const registration = config.inPlacePools
-    ? poolWebhookConfiguration(at, authority)
+    ? poolWebhookConfiguration(at, selfSigned ? undefined : authority)
     : (webhookConfiguration({ at, authority, server: { version, featureGates }, ...(questions && { questions }) }) as Manifest);
   return target
     ? { control: workload, target: [...access, registration] }
-    : { control: [...access, ...workload, registration], target: [] };
+    : { control: [...guard, ...access, ...workload, registration], target: [] };
 }

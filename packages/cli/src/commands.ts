@@ -213,7 +213,7 @@ export const commands: readonly Command[] = [
     positionals: 'controller|webhook|agent|conductor',
     summary: 'print the objects that install a component',
     about:
-      'Pipe the output to kubectl apply. The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor needs --image, -n and --pools, and takes a policy. With --in-place-pools, the controller comes with the CRD, and the agent with a DaemonSet that installs it, which needs --image and -n.',
+      'Pipe the output to kubectl apply. The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor needs --image, -n and --pools, and takes a policy. With --in-place-pools, the controller comes with the CRD, the webhook can make its own certificate, and the agent with a DaemonSet that installs it, which needs --image and -n.',
     flags: [
       'image',
       'namespace',

@@ -8,7 +8,7 @@ import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
 import { warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { type FileObject, settingsIn } from '../files/read-objects.js';
-import { readPolicy, warnOfDeletions } from '../files/read-policy.js';
+import { readPolicy, warnOfDeletions, warnOfVariables } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -24,6 +24,7 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
   };
   const file = await readConfig(call, generate);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
+  warnOfVariables(call, (file?.value['policy'] ?? {}) as PoolPolicy);
   for (const warn of [warnOfUnmountedDirectories, warnOfDeletions]) warn(call, ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy);
   return forCluster(call, manifests);
 }
@@ -31,7 +32,8 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
 export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const { featureGateWarnings, webhookManifests } = await import('@gardener-inplace/admission');
   const { namespace, 'ca-file': caFile, 'tls-secret': tlsSecret, 'kubernetes-version': version } = call.flags;
-  const authority = caFile === undefined ? undefined : (await readTexts(call, caFile))[0]?.text;
+  const selfSigned = call.flags['in-place-pools'] === true && tlsSecret === undefined ? 'self-signed' : undefined;
+  const authority = caFile === undefined ? selfSigned : (await readTexts(call, caFile))[0]?.text;
   const generate: Generate = ({ kubernetesVersion, featureGates: gates = {}, ...others } = {}) => {
     // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
     const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
