@@ -13,6 +13,8 @@ import { runPoolController } from '@gardener-inplace/controller';
 import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import * as simulation from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import { plainScene } from './plain.js';
+import type { Scene } from './scene.js';
 
 export interface Playground {
   /** A kubeconfig whose default namespace holds the machines. */
@@ -26,6 +28,8 @@ export interface PlaygroundOptions {
   readonly nodesOnly: boolean;
   /** Stops the controller once the playground is ready, so that another one can take over. */
   readonly noController: boolean;
+  /** A cluster without Gardener, whose hosts are in an InPlacePool. Default: false. */
+  readonly inPlacePool?: boolean;
 }
 
 const log = createLogger({ level: 'error' });
@@ -34,14 +38,14 @@ const log = createLogger({ level: 'error' });
  * Starts the quickstart's Shoot in this process and changes its versions. Resolves when the automatic pool is updated and the nodes of
  * the manual pool wait to be selected.
  */
-export async function startPlayground({ nodesOnly, noController }: PlaygroundOptions): Promise<Playground> {
-  const manifests = await readManifests(sampleManifests);
+export async function startPlayground({ nodesOnly, noController, inPlacePool }: PlaygroundOptions): Promise<Playground> {
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'playground', fieldManager: 'playground' });
   const stopping = new AbortController();
   const handOver = new AbortController();
-  const controller = runPoolController({ control: client, namespace: technicalID, log }, handOver.signal);
-  const running = Promise.all([controller, startActors(client, manifests, stopping.signal)]);
+  const scene = inPlacePool ? plainScene(client, log) : await shootScene(cluster, client);
+  const controller = scene.control(handOver.signal);
+  const running = Promise.all([controller, scene.surround(stopping.signal)]);
   const stop = async (): Promise<void> => {
     handOver.abort();
     stopping.abort();
@@ -50,7 +54,7 @@ export async function startPlayground({ nodesOnly, noController }: PlaygroundOpt
     await cluster.stop();
   };
   try {
-    await Promise.race([running, beginUpdate(cluster, client, manifests, stopping.signal)]);
+    await Promise.race([running, scene.begin(stopping.signal)]);
   } catch (error) {
     await stop();
     throw error;
@@ -59,11 +63,20 @@ export async function startPlayground({ nodesOnly, noController }: PlaygroundOpt
     handOver.abort();
     await controller;
   }
-  if (nodesOnly) hideGardener(cluster);
-  return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${technicalID}`), cluster, stop };
+  if (nodesOnly || inPlacePool) hideGardener(cluster, inPlacePool ? resources.inPlacePools.group : undefined);
+  return { kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${scene.namespace}`), cluster, stop };
 }
 
-/** Simulates everything around the controller. */
+async function shootScene(cluster: TestCluster, client: KubeClient): Promise<Scene> {
+  const manifests = await readManifests(sampleManifests);
+  return {
+    namespace: technicalID,
+    control: (signal) => runPoolController({ control: client, namespace: technicalID, log }, signal),
+    surround: (signal) => startActors(client, manifests, signal),
+    begin: (signal) => beginUpdate(cluster, client, manifests, signal),
+  };
+}
+
 function startActors(client: KubeClient, { shoot, nodes }: Manifests, signal: AbortSignal): Promise<unknown> {
   const common = { client, control: client, target: client, log };
   const kubelets = simulation.startKubelets(common, signal);
@@ -121,8 +134,9 @@ function isAtRest({ metadata, status }: Node): boolean {
   return !isCandidate && status?.nodeInfo?.kubeletVersion === `v${wanted.kubernetes}`;
 }
 
-function hideGardener({ faults }: TestCluster): void {
+function hideGardener({ faults }: TestCluster, except: string | undefined): void {
   const effect = { type: 'error', code: 404, reason: 'NotFound', message: 'the server could not find the requested resource' } as const;
   for (const { group, plural } of Object.values(resources))
-    if (/\.(gardener\.cloud|sapcloud\.io)$/.test(group)) faults.add({ match: { resource: plural, userAgent: 'kubectl' }, effect });
+    if (group !== except && /\.(gardener\.cloud|sapcloud\.io)$/.test(group))
+      faults.add({ match: { resource: plural, userAgent: 'kubectl' }, effect });
 }

@@ -62,6 +62,7 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
   mkdirSync(join(folder, '.bin'));
   const program = (name: string, script: string) => writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   for (const name of ['npm', 'npx'] as const) program(name, npmScript(name));
+  program('install-kernel', 'exec node "$REPO/examples/playground/dist/install-kernel.js" "$@"');
   if (binaries === undefined) program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
   else for (const name of ['kubectl', 'kube-scheduler']) symlinkSync(join(binaries, name), join(folder, '.bin', name));
   return folder;
@@ -100,8 +101,9 @@ async function startPlainCluster() {
 async function startCluster(name: string): Promise<Pick<Playground, 'kubeconfig' | 'stop'>> {
   if (name === 'plain') return startPlainCluster();
   const [nodesOnly, noController] = [name === 'demo nodes-only', name === 'demo no-controller'];
-  if (name === 'demo' || nodesOnly || noController) {
-    const { kubeconfig, cluster, stop } = await startPlayground({ nodesOnly, noController });
+  const inPlacePool = name === 'demo in-place-pool';
+  if (name === 'demo' || nodesOnly || noController || inPlacePool) {
+    const { kubeconfig, cluster, stop } = await startPlayground({ nodesOnly, noController, inPlacePool });
     const busy = keepBusy(cluster);
     return { kubeconfig, stop: () => stop().then(busy.stop) };
   }

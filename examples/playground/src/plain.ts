@@ -1,0 +1,48 @@
+// A cluster without Gardener: four hosts, a workload with a budget, and the real controller with one InPlacePool.
+import { until } from '@gardener-inplace-tools/cluster/until';
+import { type InPlacePool, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
+import { findCondition, isReady } from '@gardener-inplace/api/helpers';
+import { runInPlacePools } from '@gardener-inplace/controller';
+import { createEventRecorder, type KubeClient, type Logger } from '@gardener-inplace/kube-runtime';
+import { startKubelets, startScheduler, startWorkloads, type Workload } from '@gardener-inplace/simulation';
+import { runHost } from './hosts.js';
+import type { Scene } from './scene.js';
+
+const [names, labels, replicas] = [['metal-1', 'metal-2', 'metal-3', 'metal-4'], { app: 'web' }, 4];
+
+const pool: InPlacePool = {
+  metadata: { name: 'reboot' },
+  spec: { nodeSelector: {}, upToDate: ['runs-newest-kernel'], reboot: 'Always', policy: { canary: 1, soak: '5s', maxUnavailable: 2 } },
+};
+
+export const plainScene = (client: KubeClient, log: Logger): Scene => ({
+  namespace: 'default',
+  async control(signal) {
+    const recorder = createEventRecorder({ client, reportingController: 'inplace.gardener.cloud/playground' });
+    await runInPlacePools({ client, namespace: 'default', log, recorder }, signal);
+    await recorder.stop(signal);
+  },
+
+  surround(signal) {
+    const kubelets = startKubelets({ client, log }, signal);
+    return Promise.all([
+      kubelets.stopped,
+      startScheduler({ client, log, features: { version: '1.36.2' } }, signal).stopped,
+      startWorkloads({ client, log }, signal).stopped,
+      ...names.map((name) => runHost(name, client, kubelets, signal)),
+    ]);
+  },
+
+  async begin(signal) {
+    const patience = { seconds: 120, pauseMilliseconds: 100, signal };
+    const [metadata, selector] = [{ name: 'web', namespace: 'default' }, { matchLabels: labels }];
+    const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } };
+    await until('the nodes', async () => (await client.list(resources.nodes)).items.length === names.length, patience);
+    await client.create<Workload>(resources.deployments, { metadata, spec: { replicas, selector, template } });
+    await client.create<PodDisruptionBudget>(resources.podDisruptionBudgets, { metadata, spec: { minAvailable: 2, selector } });
+    await until('the pods', async () => (await client.list<Pod>(resources.pods)).items.filter(isReady).length === replicas, patience);
+    await client.create(resources.inPlacePools, pool);
+    const stored = () => client.get<InPlacePool>(resources.inPlacePools, { name: 'reboot' });
+    await until('the pool', async () => findCondition(await stored(), 'Complete')?.status === 'True', patience);
+  },
+});

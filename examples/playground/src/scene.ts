@@ -1,0 +1,11 @@
+/** What runs in a playground. */
+export interface Scene {
+  /** The default namespace of its kubeconfig. */
+  readonly namespace: string;
+  /** Runs the controller. */
+  control(signal: AbortSignal): Promise<unknown>;
+  /** Simulates everything around the controller. */
+  surround(signal: AbortSignal): Promise<unknown>;
+  /** Creates the objects, and resolves when the user's turn has come. */
+  begin(signal: AbortSignal): Promise<void>;
+}
