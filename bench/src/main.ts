@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { comparisons } from './comparisons.js';
 import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
+import { chartRow, chartSizes } from './controller-memory/chart-sizes.js';
 import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
@@ -78,6 +79,7 @@ const measurements: readonly (readonly [readonly string[], boolean, Measurement]
   [[controllerMemoryRow], hasProc, controllerMemory],
   [Object.values(conductorRows), hasProc, conductorCost],
   [Object.values(plainNodeRows), hasProc, plainNodes],
+  [[chartRow], hasProc, chartSizes],
   [[idleAgentRow], hasProc, idleAgent],
 ];
 

@@ -23,7 +23,7 @@ export const plainNodeRows = {
   writes: 'plain nodes: API writes per updated node',
 } as const;
 
-const [nodes, pods, memoryMebibytes, mostWrites] = [5_000, 100_000, 256, 12];
+const mostWrites = 12;
 
 /** The status is written at the start, when the staging begins and at the end, however many nodes are updated. */
 const writesPerRollout = 3;
@@ -35,7 +35,7 @@ const rollouts = [
 ];
 
 /** With `prepare`, a node costs three more writes than without. */
-const pool: InPlacePool = {
+export const pool: InPlacePool = {
   metadata: { name: 'all' },
   spec: { nodeSelector: {}, upToDate: ['test', '!', '-e', '/run/reboot-required'], prepare: ['download'], reboot: 'Always' },
 };
@@ -79,7 +79,7 @@ function startAgents({ store, onWrite }: LargeCluster) {
 }
 
 /** Runs the real program over one pool of all nodes: a first list, two rollouts, and another list. Reads /proc, so it needs Linux. */
-export async function* plainNodes(): AsyncGenerator<Row> {
+export async function* plainNodes(nodes = 5000, pods = 100_000, memoryMebibytes = 256): AsyncGenerator<Row> {
   const cluster = await startLargeCluster(nodes, pods, 4500, false);
   const { store } = cluster;
   const agents = startAgents(cluster);
@@ -106,7 +106,8 @@ export async function* plainNodes(): AsyncGenerator<Row> {
     await controller.until('the first list', isComplete);
     yield peakAfter('the first list');
     let first = 0;
-    for (const { outdated, maxUnavailable } of rollouts) {
+    for (const { outdated: most, maxUnavailable } of rollouts) {
+      const outdated = Math.min(most, nodes / 2);
       const [before, { metadata, spec }] = [agents.writes(), stored()];
       for (const node of all().slice(first, (first += outdated))) agents.report(node, 'outdated');
       const generation = (metadata?.generation ?? 0) + 1;

@@ -7,7 +7,7 @@ kind: ClusterRole
 metadata:
   name: gardener-inplace-controller:in-place-pools
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 rules:
   - apiGroups:
       - inplace.gardener.cloud
@@ -92,7 +92,7 @@ kind: ClusterRoleBinding
 metadata:
   name: gardener-inplace-controller:in-place-pools
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -108,7 +108,7 @@ metadata:
   name: gardener-inplace-controller:in-place-pools
   namespace: {{ quote .Release.Namespace }}
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 rules:
   - apiGroups:
       - coordination.k8s.io
@@ -138,7 +138,7 @@ metadata:
   name: gardener-inplace-controller:in-place-pools
   namespace: {{ quote .Release.Namespace }}
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -154,7 +154,7 @@ metadata:
   name: gardener-inplace-controller:node-leases
   namespace: kube-node-lease
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 rules:
   - apiGroups:
       - coordination.k8s.io
@@ -169,7 +169,7 @@ metadata:
   name: gardener-inplace-controller:node-leases
   namespace: kube-node-lease
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -185,7 +185,7 @@ metadata:
   name: gardener-inplace-controller:pool-events
   namespace: default
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 rules:
   - apiGroups:
       - events.k8s.io
@@ -201,7 +201,7 @@ metadata:
   name: gardener-inplace-controller:pool-events
   namespace: default
   labels:
-    app.kubernetes.io/name: gardener-inplace-controller
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-controller") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -219,7 +219,7 @@ kind: ClusterRole
 metadata:
   name: gardener-inplace-node-agent:in-place-pools
   labels:
-    app.kubernetes.io/name: gardener-inplace-node-agent
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-node-agent") | nindent 4 }}
 rules:
   - apiGroups:
       - inplace.gardener.cloud
@@ -234,7 +234,7 @@ kind: ClusterRoleBinding
 metadata:
   name: gardener-inplace-node-agent:in-place-pools
   labels:
-    app.kubernetes.io/name: gardener-inplace-node-agent
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-node-agent") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -252,7 +252,7 @@ kind: ClusterRole
 metadata:
   name: gardener-inplace-admission:in-place-pools
   labels:
-    app.kubernetes.io/name: gardener-inplace-admission
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
 rules:
   - apiGroups:
       - ""
@@ -272,7 +272,7 @@ kind: ClusterRoleBinding
 metadata:
   name: gardener-inplace-admission:in-place-pools
   labels:
-    app.kubernetes.io/name: gardener-inplace-admission
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -289,6 +289,12 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: gardener-inplace-pools
+  {{- with .injected }}
+  annotations:
+    cert-manager.io/inject-ca-from: {{ . }}
+  {{- end }}
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
 webhooks:
   - name: inplacepools.inplace.gardener.cloud
     clientConfig:
@@ -296,7 +302,122 @@ webhooks:
         namespace: {{ quote .Release.Namespace }}
         name: gardener-inplace-admission
         path: /validate/inplacepools
-      caBundle: {{ .caBundle }}
+      {{- with .caBundle }}
+      caBundle: {{ . }}
+      {{- end }}
+    failurePolicy: Ignore
+    rules:
+      - apiGroups:
+          - inplace.gardener.cloud
+        apiVersions:
+          - v1alpha1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - inplacepools
+    matchPolicy: Equivalent
+    sideEffects: None
+    admissionReviewVersions:
+      - v1
+    timeoutSeconds: 5
+{{- end }}
+
+{{- define "gardener-inplace.selfSignedWebhook" }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: gardener-inplace-pools-self-signed
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups:
+          - admissionregistration.k8s.io
+        apiVersions:
+          - "*"
+        operations:
+          - UPDATE
+        resources:
+          - validatingwebhookconfigurations
+  matchConditions:
+    - name: webhook
+      expression: request.userInfo.?username.orValue("") == "system:serviceaccount:{{ .Release.Namespace }}:gardener-inplace-admission"
+  validations:
+    - expression: size(object.webhooks) == 1 && object.webhooks[0].name == oldObject.webhooks[0].name && object.webhooks[0].rules == oldObject.webhooks[0].rules && object.webhooks[0].clientConfig.?service == oldObject.webhooks[0].clientConfig.?service && object.webhooks[0].clientConfig.?url == oldObject.webhooks[0].clientConfig.?url && object.webhooks[0].failurePolicy == oldObject.webhooks[0].failurePolicy
+      message: the webhook may only add its certificate
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: gardener-inplace-pools-self-signed
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
+spec:
+  policyName: gardener-inplace-pools-self-signed
+  validationActions:
+    - Deny
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: gardener-inplace-admission:in-place-pools
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - list
+  - apiGroups:
+      - inplace.gardener.cloud
+    resources:
+      - inplacepools
+    verbs:
+      - list
+  - apiGroups:
+      - admissionregistration.k8s.io
+    resources:
+      - validatingwebhookconfigurations
+    resourceNames:
+      - gardener-inplace-pools-self-signed
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: gardener-inplace-admission:in-place-pools
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: gardener-inplace-admission:in-place-pools
+subjects:
+  - kind: ServiceAccount
+    name: gardener-inplace-admission
+    namespace: {{ quote .Release.Namespace }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: gardener-inplace-pools-self-signed
+  labels:
+    {{- include "gardener-inplace.labels" (dict "root" . "name" "gardener-inplace-admission") | nindent 4 }}
+webhooks:
+  - name: inplacepools.inplace.gardener.cloud
+    clientConfig:
+      service:
+        namespace: {{ quote .Release.Namespace }}
+        name: gardener-inplace-admission
+        path: /validate/inplacepools
     failurePolicy: Ignore
     rules:
       - apiGroups:

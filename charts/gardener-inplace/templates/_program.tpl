@@ -1,23 +1,22 @@
-{{- define "gardener-inplace.image" -}}
-image: {{ required "image is required: build the Dockerfile, push the image, and add --set image=IMAGE" .Values.image | quote }}
-{{- with .Values.imagePullPolicy }}
-imagePullPolicy: {{ . }}
+{{/* Node's options for a memory limit, as `programManifests` computes them. Empty without a limit in a usual unit. */}}
+{{- define "gardener-inplace.heap" -}}
+{{- $limit := (.limits | default dict).memory | toString }}
+{{- $unit := get (dict "Mi" 1 "Gi" 1024 "M" 0.95 "G" 950) (regexFind "[A-Za-z]*$" $limit) | default 0 }}
+{{- $mebibytes := mulf (regexFind "^[0-9.]+" $limit | float64) $unit | int }}
+{{- if ge $mebibytes 512 }}--max-old-space-size={{ div (mul $mebibytes 3) 4 }}
+{{- else if $mebibytes }}--max-old-space-size={{ div (mul $mebibytes 3) 5 }} --max-semi-space-size=4
 {{- end }}
-{{- end }}
-
-{{- define "gardener-inplace.metadata" -}}
-name: {{ .name }}
-namespace: {{ .root.Release.Namespace | quote }}
-labels:
-  app.kubernetes.io/name: {{ .name }}
 {{- end }}
 
 {{/*
 The objects of the controller or the webhook, as `programManifests` of packages/kube-runtime has them. That function gives the reasons.
-Takes root, name, container, config and, for the webhook, tlsSecret.
+Takes root, name, container, config, the program's values as own, its default requests and, if it has one, tlsSecret.
 */}}
 {{- define "gardener-inplace.program" -}}
 {{- $values := .root.Values }}
+{{- $own := .own }}
+{{- $defaults := dict "requests" .requests "limits" (dict "memory" "512Mi") }}
+{{- $resources := include "gardener-inplace.resources" (dict "own" $own "key" "resources" "defaults" $defaults) | fromJson }}
 {{- $configText := printf "%s\n" (toPrettyJson .config) }}
 ---
 apiVersion: v1
@@ -36,15 +35,13 @@ data:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  {{- include "gardener-inplace.metadata" . | nindent 2 }}
+  {{- include "gardener-inplace.metadata" (merge (pick $own "labels" "annotations") (pick . "root" "name")) | nindent 2 }}
 spec:
+  replicas: {{ dig "replicas" (ternary 1 2 (eq $values.hostNetwork true)) $own }}
   {{- if $values.hostNetwork }}
-  replicas: 1
   strategy:
     type: RollingUpdate
     rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
-  {{- else }}
-  replicas: 2
   {{- end }}
   selector:
     matchLabels:
@@ -52,17 +49,18 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: {{ .name }}
-      annotations:
-        inplace.gardener.cloud/config: {{ sha256sum $configText | quote }}
+        {{- include "gardener-inplace.labels" (dict "root" .root "name" .name "labels" $own.podLabels "isPod" true) | nindent 8 }}
+      annotations: {{ merge (dict "inplace.gardener.cloud/config" (sha256sum $configText)) ($own.podAnnotations | default dict) | toJson }}
     spec:
       serviceAccountName: {{ .name }}
       {{- with $values.imagePullSecrets }}
       imagePullSecrets: {{ toJson . }}
       {{- end }}
+      {{- include "gardener-inplace.fields" (dict "values" $own "keys" (list "nodeSelector" "affinity" "priorityClassName")) | indent 6 }}
       tolerations:
         - { key: node.kubernetes.io/unschedulable, operator: Exists, effect: NoSchedule }
         - { key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }
+        {{- include "gardener-inplace.items" $own.tolerations | indent 8 }}
       {{- if $values.hostNetwork }}
       hostNetwork: true
       {{- end }}
@@ -72,6 +70,9 @@ spec:
       dnsPolicy: ClusterFirstWithHostNet
       {{- end }}
       terminationGracePeriodSeconds: 40
+      {{- if hasKey $own "topologySpreadConstraints" }}
+      topologySpreadConstraints: {{ toJson $own.topologySpreadConstraints }}
+      {{- else }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -79,26 +80,30 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: {{ .name }}
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        seccompProfile: { type: RuntimeDefault }
+      {{- end }}
+      {{- if hasKey $own "podSecurityContext" }}
+      securityContext: {{ toJson $own.podSecurityContext }}
+      {{- else }}
+      securityContext: { runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, seccompProfile: { type: RuntimeDefault } }
+      {{- end }}
       containers:
         - name: {{ .container }}
           {{- include "gardener-inplace.image" .root | nindent 10 }}
           command: [{{ .name }}, --config, /etc/gardener-inplace/config.yaml]
           env:
-            - { name: NODE_OPTIONS, value: --max-old-space-size=384 }
+            {{- if not (contains `"name":"NODE_OPTIONS"` (toJson $own.extraEnv)) }}
+            - { name: NODE_OPTIONS, value: {{ include "gardener-inplace.heap" $resources | quote }} }
+            {{- end }}
             {{- with $values.apiServer }}
             {{- $address := . | trimPrefix "https://" | trimSuffix "/" }}
             {{- $port := regexFind ":[0-9]+$" $address }}
             - { name: KUBERNETES_SERVICE_HOST, value: {{ $address | trimSuffix $port | trimAll "[]" | quote }} }
             - { name: KUBERNETES_SERVICE_PORT, value: {{ $port | trimPrefix ":" | default "443" | quote }} }
             {{- end }}
+            {{- include "gardener-inplace.items" $own.extraEnv | indent 12 }}
           ports:
             - { name: probes, containerPort: {{ .config.probePort }} }
-            {{- if .tlsSecret }}
+            {{- if .config.port }}
             - { name: https, containerPort: {{ .config.port }} }
             {{- end }}
           livenessProbe:
@@ -108,14 +113,12 @@ spec:
           readinessProbe:
             httpGet: { path: /readyz, port: probes }
             periodSeconds: 5
-          {{- if .tlsSecret }}
+          {{- if .config.port }}
           lifecycle:
             preStop:
               sleep: { seconds: 5 }
           {{- end }}
-          resources:
-            requests: { cpu: 100m, memory: 512Mi }
-            limits: { memory: 512Mi }
+          resources: {{ toJson $resources }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -125,6 +128,7 @@ spec:
             {{- if .tlsSecret }}
             - { name: tls, mountPath: /etc/gardener-inplace-tls, readOnly: true }
             {{- end }}
+            {{- include "gardener-inplace.items" $own.extraVolumeMounts | indent 12 }}
       volumes:
         - name: config
           configMap: { name: {{ .name }} }
@@ -132,4 +136,5 @@ spec:
         - name: tls
           secret: { secretName: {{ quote . }} }
         {{- end }}
+        {{- include "gardener-inplace.items" $own.extraVolumes | indent 8 }}
 {{- end }}

@@ -1,11 +1,21 @@
 {{- $name := "gardener-inplace-node-agent" }}
-{{- $config := merge (deepCopy .Values.agent.config) (dict "kubeconfig" .Values.agent.kubeconfig "inPlacePools" true) }}
+{{- $config := merge (deepCopy (.Values.agent.config | default dict)) (dict "kubeconfig" .Values.agent.kubeconfig "inPlacePools" true) }}
+{{- $own := .Values.agent }}
+{{- $requests := dict "cpu" "1m" "memory" "8Mi" }}
+{{- /* Each term of the affinity also keeps the agent off Gardener's nodes. */}}
+{{- $affinity := deepCopy ($own.affinity | default dict) }}
+{{- $required := "requiredDuringSchedulingIgnoredDuringExecution" }}
+{{- $terms := (get ($affinity.nodeAffinity | default dict) $required | default dict).nodeSelectorTerms | default (list dict) }}
+{{- range $terms }}
+{{- $_ := set . "matchExpressions" (append (.matchExpressions | default list) (dict "key" "worker.gardener.cloud/pool" "operator" "DoesNotExist")) }}
+{{- end }}
+{{- $affinity = mergeOverwrite $affinity (dict "nodeAffinity" (dict $required (dict "nodeSelectorTerms" $terms))) }}
 {{- include "gardener-inplace.agentAccess" . }}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
-  {{- include "gardener-inplace.metadata" (dict "root" . "name" $name) | nindent 2 }}
+  {{- include "gardener-inplace.metadata" (merge (pick $own "labels" "annotations") (dict "root" . "name" $name)) | nindent 2 }}
 spec:
   selector:
     matchLabels:
@@ -16,7 +26,10 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: {{ $name }}
+        {{- include "gardener-inplace.labels" (dict "root" . "name" $name "labels" $own.podLabels "isPod" true) | nindent 8 }}
+      {{- with $own.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
     spec:
       automountServiceAccountToken: false
       {{- with .Values.imagePullSecrets }}
@@ -24,14 +37,10 @@ spec:
       {{- end }}
       hostPID: true
       hostNetwork: true
-      nodeSelector: {{ merge (dict "kubernetes.io/os" "linux") .Values.agent.nodeSelector | toJson }}
-      affinity:
-        nodeAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-              - matchExpressions: [{ key: worker.gardener.cloud/pool, operator: DoesNotExist }]
-      tolerations:
-        - operator: Exists
+      nodeSelector: {{ merge (dict "kubernetes.io/os" "linux") ($own.nodeSelector | default dict) | toJson }}
+      affinity: {{ toJson $affinity }}
+      tolerations: {{ $own.tolerations | default (list (dict "operator" "Exists")) | toJson }}
+      {{- include "gardener-inplace.fields" (dict "values" $own "keys" (list "priorityClassName")) | indent 6 }}
       initContainers:
         - name: installer
           {{- include "gardener-inplace.image" . | nindent 10 }}
@@ -42,19 +51,18 @@ spec:
                 fieldRef: { fieldPath: spec.nodeName }
             - name: AGENT_CONFIG
               value: {{ toJson $config | replace "$" "\\u0024" | quote }}
-          resources:
-            requests: { cpu: 1m, memory: 8Mi }
+            {{- include "gardener-inplace.items" $own.extraEnv | indent 12 }}
+          resources: {{ include "gardener-inplace.resources" (dict "own" $own "key" "installerResources" "defaults" (dict "requests" $requests)) }}
           securityContext: { privileged: true, runAsUser: 0, runAsGroup: 0, readOnlyRootFilesystem: true }
           terminationMessagePolicy: FallbackToLogsOnError
           volumeMounts:
             - { name: work, mountPath: /scratch }
+            {{- include "gardener-inplace.items" $own.extraVolumeMounts | indent 12 }}
       containers:
         - name: idle
           {{- include "gardener-inplace.image" . | nindent 10 }}
           command: [sleep, infinity]
-          resources:
-            requests: { cpu: 1m, memory: 8Mi }
-            limits: { memory: 32Mi }
+          resources: {{ include "gardener-inplace.resources" (dict "own" $own "key" "resources" "defaults" (dict "requests" $requests "limits" (dict "memory" "32Mi"))) }}
           securityContext:
             runAsNonRoot: true
             allowPrivilegeEscalation: false
@@ -64,3 +72,4 @@ spec:
       volumes:
         - name: work
           emptyDir: {}
+        {{- include "gardener-inplace.items" $own.extraVolumes | indent 8 }}

@@ -1,4 +1,5 @@
 {{- $fixed := dict "namespace" .Release.Namespace "inPlacePools" true }}
-{{- $config := merge $fixed .Values.controller.config (dict "probePort" 9781) }}
+{{- $config := merge $fixed (.Values.controller.config | default dict) (dict "probePort" 9781) }}
 {{- include "gardener-inplace.controllerAccess" . }}
-{{ include "gardener-inplace.program" (dict "root" . "name" "gardener-inplace-controller" "container" "controller" "config" $config) }}
+{{- $program := dict "root" . "name" "gardener-inplace-controller" "container" "controller" "config" $config "own" .Values.controller }}
+{{ include "gardener-inplace.program" (set $program "requests" (dict "cpu" "100m" "memory" "160Mi")) }}

@@ -1,48 +1,59 @@
 {{- if .Values.webhook.enabled }}
 {{- $name := "gardener-inplace-admission" }}
-{{- $namespace := .Release.Namespace }}
-{{- $tlsSecret := .Values.webhook.tlsSecret }}
-{{- $caBundle := b64enc .Values.webhook.authority }}
-{{- if ne (empty $tlsSecret) (empty $caBundle) }}
-{{- fail "webhook.tlsSecret and webhook.authority belong together: set both, or neither for a generated certificate" }}
+{{- $metadata := include "gardener-inplace.metadata" (dict "root" . "name" $name) }}
+{{- $own := .Values.webhook }}
+{{- $certManager := $own.certManager | default dict }}
+{{- $tlsSecret := $own.tlsSecret }}
+{{- if and $tlsSecret $certManager.enabled }}
+{{- fail "webhook.tlsSecret and webhook.certManager.enabled each provide the certificate: set only one" }}
 {{- end }}
-{{- if not $tlsSecret }}
-{{- $tlsSecret = printf "%s-tls" $name }}
-{{- /* An upgrade keeps the certificate. */}}
-{{- $data := (lookup "v1" "Secret" $namespace $tlsSecret).data | default dict }}
-{{- if not (hasKey $data "ca.crt") }}
-{{- $host := printf "%s.%s.svc" $name $namespace }}
-{{- $ca := genCA $name 3650 }}
-{{- $certificate := genSignedCert $name nil (list $host) 3650 $ca }}
-{{- $data = dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $certificate.Cert) "tls.key" (b64enc $certificate.Key) }}
+{{- if and $certManager.issuerRef $certManager.enabled (not (get ($certManager.issuerRef | default dict) "name")) }}
+{{- fail "webhook.certManager.issuerRef needs a name" }}
 {{- end }}
-{{- $caBundle = get $data "ca.crt" }}
+{{- if ne (empty $tlsSecret) (empty $own.authority) }}
+{{- fail "webhook.tlsSecret and webhook.authority belong together: set both, or neither for a certificate that is made in the cluster" }}
+{{- end }}
+{{- if $certManager.enabled }}
+{{- $tlsSecret = printf "%s-certificate" $name }}
+{{- if not $certManager.issuerRef }}
 ---
-apiVersion: v1
-kind: Secret
+apiVersion: cert-manager.io/v1
+kind: Issuer
 metadata:
-  name: {{ $tlsSecret }}
-  namespace: {{ quote $namespace }}
-  labels:
-    app.kubernetes.io/name: {{ $name }}
-type: kubernetes.io/tls
-data:
-  {{- toYaml $data | nindent 2 }}
+  {{- nindent 2 $metadata }}
+spec:
+  selfSigned: {}
 {{- end }}
-{{- $fixed := dict "inPlacePools" true "kubernetesVersion" .Capabilities.KubeVersion.Version "port" 9743 "probePort" 9782 }}
-{{- $fixed = merge $fixed (dict "certificateFile" "/etc/gardener-inplace-tls/tls.crt" "keyFile" "/etc/gardener-inplace-tls/tls.key") }}
-{{- $config := mergeOverwrite $fixed .Values.webhook.config }}
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  {{- nindent 2 $metadata }}
+spec:
+  secretName: {{ $tlsSecret }}
+  dnsNames: [{{ printf "%s.%s.svc" $name .Release.Namespace | quote }}]
+  issuerRef: {{ $certManager.issuerRef | default (dict "kind" "Issuer" "name" $name) | toJson }}
+{{- end }}
+{{- $config := dict "inPlacePools" true "kubernetesVersion" .Capabilities.KubeVersion.Version "port" 9743 "probePort" 9782 }}
+{{- if $tlsSecret }}
+{{- $_ := merge $config (dict "certificateFile" "/etc/gardener-inplace-tls/tls.crt" "keyFile" "/etc/gardener-inplace-tls/tls.key") }}
 {{ include "gardener-inplace.webhookAccess" . }}
-{{ include "gardener-inplace.program" (dict "root" . "name" $name "container" "webhook" "config" $config "tlsSecret" $tlsSecret) }}
+{{- $injected := ternary (printf "%s/%s" .Release.Namespace $name) "" (eq $certManager.enabled true) }}
+{{ include "gardener-inplace.webhookRegistration" (merge (dict "caBundle" (b64enc ($own.authority | default "")) "injected" $injected) (pick . "Release" "Chart" "Values")) }}
+{{- else }}
+{{- $_ := set $config "selfSigned" true }}
+{{ include "gardener-inplace.selfSignedWebhook" . }}
+{{- end }}
+{{- $program := dict "root" . "name" $name "container" "webhook" "config" (mergeOverwrite $config ($own.config | default dict)) "own" $own "tlsSecret" $tlsSecret }}
+{{ include "gardener-inplace.program" (set $program "requests" (dict "cpu" "10m" "memory" "96Mi")) }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  {{- include "gardener-inplace.metadata" (dict "root" . "name" $name) | nindent 2 }}
+  {{- nindent 2 $metadata }}
 spec:
   selector:
     app.kubernetes.io/name: {{ $name }}
   ports:
     - { name: https, port: 443, targetPort: https }
-{{ include "gardener-inplace.webhookRegistration" (dict "Release" .Release "caBundle" $caBundle) }}
 {{- end }}
