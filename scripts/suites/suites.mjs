@@ -80,8 +80,8 @@ export const suites = [
   },
   {
     name: 'e2e',
-    after: '`declared-features`, `admission`, `simulation`, checks',
-    command: 'npm run e2e -- declared-features manifests webhook-down drain prometheus helm-wait life --require',
+    after: '`declared-features`, `admission`, `simulation`, chart',
+    command: 'npm run e2e -- declared-features manifests webhook-down drain prometheus monitoring chart helm-wait life --require',
     builds: [controlPlane],
   },
   {

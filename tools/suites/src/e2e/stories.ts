@@ -1,4 +1,5 @@
 import type { Story } from '../checks/check.js';
+import { chartChecks } from './chart/suite.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { drain } from './drain/suite.js';
 import { helmWait } from './helm-wait.js';
@@ -6,6 +7,7 @@ import { image } from './image/suite.js';
 import { kubeadm } from './kubeadm/suite.js';
 import { manifests } from './manifests/suite.js';
 import { webhookDown } from './manifests/webhook-down.js';
+import { monitoring } from './prometheus/monitoring.js';
 import { prometheusChecks } from './prometheus/suite.js';
 import { realNode } from './real-node/suite.js';
 import { lifeChecks } from './simulation/life/life.js';
@@ -19,6 +21,8 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'webhook-down', story: webhookDown, minutes: 20 },
   { name: 'drain', story: drain, minutes: 20 },
   { name: 'prometheus', story: prometheusChecks, minutes: 20 },
+  { name: 'monitoring', story: monitoring, minutes: 20 },
+  { name: 'chart', story: chartChecks, minutes: 20 },
   { name: 'helm-wait', story: helmWait, minutes: 20 },
   { name: 'image', story: image, minutes: 60 },
   { name: 'real-node', story: realNode, minutes: 60 },

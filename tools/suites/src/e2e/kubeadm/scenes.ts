@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Check } from '../../checks/check.js';
 import { unless } from '../../checks/eventually.js';
-import { inRepository } from './chart.js';
+import { inRepository } from '../chart/charts.js';
 import { allNodes, controlPlaneNodes } from './cluster/network.js';
 import { idleImage, versions } from './cluster/supplies.js';
 import { namespace, type Stage } from './stage.js';
@@ -65,7 +65,7 @@ const pool = (name: string, spec: object) => ({
  *     kubectl wait inplacepool/reboot --for=condition=Complete --timeout=2h
  */
 const singleNode: Scene = async function* (stage) {
-  await stage.helm();
+  await stage.helm('first');
   await agentsRollOut(stage);
   await stage.insist(60, 'apply', example('reboot'));
   await reaches(stage, 'reboot', 'Complete');
@@ -80,11 +80,15 @@ const reboots: Scene = async function* (stage) {
   await stage.insist(200, 'wait', 'deployment/web', '--for=jsonpath={.status.readyReplicas}=4', '--timeout=30s');
   await agentsRollOut(stage);
   const [before, observer] = [boots(stage), stage.observe()];
-  await reboot(stage, allNodes.slice(1));
+  const upgradeMidway = async (): Promise<void> => {
+    await stage.waitFor('a cordon', async () => (await stage.items('nodes')).some(({ spec }) => spec.unschedulable));
+    await stage.helm('current');
+  };
+  await Promise.all([reboot(stage, allNodes.slice(1)), upgradeMidway()]);
   const { fewestPods, mostOfControlPlane } = await observer.stop();
   const added = boots(stage).map((count, index) => count - before[index]!);
   yield equals(
-    'without a change of the pool, the nodes that ask reboot once',
+    'without a change of the pool, the nodes that ask reboot once, although the chart is upgraded midway',
     added,
     allNodes.map((node) => Number(node !== first)),
   );
@@ -189,7 +193,7 @@ const installer: Scene = async function* (stage) {
   const nodeSelector = { matchLabels: { 'kubernetes.io/hostname': node } };
   await stage.apply(pool('slow', { nodeSelector, upToDate: ['test', '-e', '/run/done'], apply: ['sh', '-c', wait] }));
   await waitFor('the update', () => on(node, 'test', '-e', '/run/begun').then(() => true));
-  await stage.helm('agent.config.logLevel=debug');
+  await stage.helm('current', 'agent.config.logLevel=debug');
   const log = () => on(node, 'sh', '-c', 'cat /var/log/pods/*node-agent*/installer/*.log');
   await waitFor('the installer', async () => (await log()).includes('UPDATE_IN_PROGRESS'));
   const isUpgraded = async (): Promise<boolean> => (await on(node, 'cat', config)).includes('debug');
@@ -205,7 +209,7 @@ const installer: Scene = async function* (stage) {
     await states(),
     allNodes.map(() => 'active\n'),
   );
-  await stage.helm('agent.uninstall=true');
+  await stage.helm('current', 'agent.uninstall=true');
   await agentsRollOut(stage);
   yield equals(
     'agent.uninstall removes them',

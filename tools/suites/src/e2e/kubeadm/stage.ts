@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '@gardener-inplace-tools/cluster/until';
+import { chart, firstChart } from '../chart/charts.js';
 import { imageName } from '../image/build.js';
-import { chart } from './chart.js';
 import type { Cluster } from './cluster/cluster.js';
 import { controlPlaneNodes, endpoint } from './cluster/network.js';
 
@@ -50,9 +50,10 @@ export function createStage(cluster: Cluster) {
       await kubectl('apply', `--filename=${file}`);
     },
 
-    helm(...values: readonly string[]): Promise<string> {
+    async helm(which: 'first' | 'current', ...values: readonly string[]): Promise<string> {
+      const path = which === 'first' ? await firstChart(cluster.orders.folder) : chart;
       const all = [`image=${imageName}`, 'imagePullPolicy=Never', 'hostNetwork=true', `apiServer=https://${endpoint}`, ...values];
-      const release = ['upgrade', '--install', 'gardener-inplace', chart, `--namespace=${namespace}`, '--create-namespace'];
+      const release = ['upgrade', '--install', 'gardener-inplace', path, `--namespace=${namespace}`, '--create-namespace'];
       return cluster.asAdmin('helm', ...release, ...all.map((value) => `--set=${value}`));
     },
 

@@ -11,7 +11,6 @@ import { findRootFolder } from '../real-node/parts/root-folder.js';
 import type { Orders } from './cluster/cluster.js';
 import { allNodes } from './cluster/network.js';
 import { findSupplies } from './cluster/supplies.js';
-import { chartChecks } from './chart.js';
 
 /** A cluster that kubeadm has made, with our image and chart, under the example pools. */
 export async function* kubeadm({ undo, report }: StoryContext): AsyncIterable<Check> {
@@ -24,7 +23,6 @@ export async function* kubeadm({ undo, report }: StoryContext): AsyncIterable<Ch
   const programs = findControlPlane();
   if (programs.from !== 'binaries') throw new Unavailable('it needs the etcd of `npm run control-plane`');
   const supplies = await findSupplies(root, join(programs.folder, 'etcd'), report);
-  yield* chartChecks(join(supplies, 'bin/helm'), folder);
   report('building the Dockerfile with buildah');
   const { archive: imageArchive } = await buildImage(folder);
   const program = compiled('e2e/kubeadm/inside');

@@ -40,7 +40,13 @@ export async function providePrometheus(folder: string): Promise<string> {
   return join(folder, 'usr/bin/prometheus');
 }
 
-export async function startPrometheus(program: string, folder: string): Promise<Prometheus> {
+/** More rules, and more jobs to scrape. */
+interface Additions {
+  readonly groups?: readonly object[];
+  readonly jobs?: readonly object[];
+}
+
+export async function startPrometheus(program: string, folder: string, { groups = [], jobs = [] }: Additions = {}): Promise<Prometheus> {
   const degraded = new Set<string>();
   const exporter = createServer((_, response) => {
     response.setHeader('content-type', 'text/plain; version=0.0.4');
@@ -51,9 +57,12 @@ export async function startPrometheus(program: string, folder: string): Promise<
     'prometheus.yaml': {
       global: { scrape_interval: '1s', evaluation_interval: '1s' },
       rule_files: ['rules.yaml'],
-      scrape_configs: [{ job_name: 'storage', static_configs: [{ targets: [`127.0.0.1:${(exporter.address() as AddressInfo).port}`] }] }],
+      scrape_configs: [
+        ...jobs,
+        { job_name: 'storage', static_configs: [{ targets: [`127.0.0.1:${(exporter.address() as AddressInfo).port}`] }] },
+      ],
     },
-    'rules.yaml': { groups: [{ name: 'storage', rules: [{ alert: 'StorageDegraded', expr: 'storage_degraded == 1' }] }] },
+    'rules.yaml': { groups: [...groups, { name: 'storage', rules: [{ alert: 'StorageDegraded', expr: 'storage_degraded == 1' }] }] },
     'web.yaml': { basic_auth_users: { [login.username]: passwordHash } },
   };
   for (const [name, content] of Object.entries(files)) await writeFile(join(folder, name), JSON.stringify(content));
@@ -74,6 +83,7 @@ export async function startPrometheus(program: string, folder: string): Promise<
       degraded,
       async query(query) {
         const response = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`, { headers });
+        if (!response.ok) throw new Error(`${query}: ${await response.text()}`);
         return ((await response.json()) as { readonly data: { readonly result: readonly unknown[] } }).data.result;
       },
       async stop() {

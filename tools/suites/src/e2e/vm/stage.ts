@@ -123,8 +123,10 @@ export async function createStage(mode: string, { disk, kubelet, agent }: Parts,
       await check('GRUB boots Debian with cgroup v2', async () =>
         same('cgroups', await started.run('stat -fc %T /sys/fs/cgroup'), 'cgroup2fs'),
       );
-      await started.run(
-        'tar -xf /dev/vda -C / && systemctl enable --now kubelet && /opt/bin/download install --config /opt/bin/agent.json && sync',
+      await started.run('tar -xf /dev/vda -C / && systemctl enable --now kubelet');
+      // Under emulation on a busy host, the new executable may not start within the minute that `install` gives it.
+      await check('the agent installs itself', () =>
+        started.run('/opt/bin/download install --config /opt/bin/agent.json && sync').then(() => []),
       );
     },
 
