@@ -1,17 +1,25 @@
 import type { Surface } from './compare-surfaces.js';
 
+const sharedHeading = 'Shared flags';
+
 /** Reads what `kubectl inplace help --markdown` prints: a heading for every command, below it a list or table of its flags. */
 export function helpPages(markdown: string): Surface {
   const [, ...sections] = markdown.split(/^## /m);
-  const commands = sections.map((section) => [section.slice(0, section.indexOf('\n')).trim(), section] as const);
+  const all = sections.map((section) => [section.slice(0, section.indexOf('\n')).trim(), section] as const);
+  const commands = all.filter(([name]) => name !== sharedHeading);
+  const shared = rowsOf(all.find(([name]) => name === sharedHeading)?.[1] ?? '');
+  function flagsOf(section: string): readonly string[] {
+    const [, names = ''] = /\[Shared\]\(#shared-flags\):(.*(?:\n  .*)*)/.exec(section) ?? [];
+    return flagsIn([...rowsOf(section), ...shared.filter((row) => names.includes(`\`${/--[\w-]+/.exec(row)?.[0]}\``))].join('\n'));
+  }
   return {
     'kubectl inplace': commands.map(([name]) => name).sort(),
-    ...Object.fromEntries(commands.map(([name, section]) => [`kubectl inplace ${name}`, flagsIn(rowsOf(section))])),
+    ...Object.fromEntries(commands.map(([name, section]) => [`kubectl inplace ${name}`, flagsOf(section)])),
   };
 }
 
-const rowsOf = (section: string): string =>
-  [...section.matchAll(/^[|-] `(-.*?)`/gm)].map(([, flag = '']) => flag.replaceAll('\\|', '|')).join('\n');
+const rowsOf = (section: string): readonly string[] =>
+  [...section.matchAll(/^[|-] `(-.*?)`/gm)].map(([, flag = '']) => flag.replaceAll('\\|', '|'));
 
 /** `-o, --output FORMAT` is `-o` and `--output=`; of `--format dot|svg` every value counts. */
 export function flagsIn(text: string): readonly string[] {

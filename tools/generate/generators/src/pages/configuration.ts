@@ -11,11 +11,16 @@ function typeOf({ type, title, enum: values, items }: ConfigSchema): string {
   return title ?? (type === 'boolean' ? 'true or false' : type === 'array' ? 'a list' : 'an object');
 }
 
-const keysOf = ({ properties = {}, required = [] }: ConfigSchema, level = 0): string[] =>
+const keysOf = ({ properties = {}, required = [] }: ConfigSchema, level = 0, siblings: ConfigSchema['properties'] = {}): string[] =>
   Object.entries(properties).flatMap(([key, schema]) => {
+    if (Object.hasOwn(siblings, key)) return [];
     if (schema.description === undefined) throw new Error(`the key ${key} has no description`);
     const text = `\`${key}\` (${required.includes(key) ? 'required; ' : ''}${typeOf(schema)}): ${schema.description}`;
-    return [...item(text, level), ...keysOf(schema.items ?? schema, level + 1)];
+    const checks = key === 'hooks' ? properties['checks']?.items?.properties : undefined;
+    return [
+      ...item(`${text}${checks ? ' A hook has the keys of a check but `query`, and these:' : ''}`, level),
+      ...keysOf(schema.items ?? schema, level + 1, checks),
+    ];
   });
 
 const rulesOf = (place: string, rules: readonly AccessRule[]): string[] => [

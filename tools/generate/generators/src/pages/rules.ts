@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { messages, type RuleDescription, ruleDescriptions } from '@gardener-inplace/validation';
-import { page, plainItem as item } from '../markdown.js';
+import { page, plainItem as item, wrap } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 
 /** What only the source of a rule shows. The reason is a doc comment, so editors display it and bundles don't carry it. */
@@ -50,7 +50,7 @@ const chapters: readonly Chapter[] = [
     intro: 'Checked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
   },
   { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Checked by `validateMachineDeployment`.' },
-  { prefix: 'V-POOL', title: 'InPlacePool', intro: 'Checked by `reviewInPlacePool`. The last four judge single nodes.' },
+  { prefix: 'V-POOL', title: 'InPlacePool', intro: 'Checked by `reviewInPlacePool`. V-POOL-09 to V-POOL-12 judge single nodes.' },
   {
     prefix: 'STRICT',
     title: 'Stricter than upstream',
@@ -67,13 +67,11 @@ function entry({ id, sentence, condition, exceptions, source, since }: RuleDescr
   return [
     `### ${id}`,
     '',
-    item(`**${sentence.replaceAll('*', '\\*')}**`),
-    item(`Why: ${definition.reason}`),
-    item(`Error: ${condition}`),
-    ...(exceptions === undefined ? [] : [item(`Exceptions: ${exceptions}`)]),
-    ...own.map(([, message]) => item(`Message: \`${message}\``)),
-    item(`Source: ${source}${since === undefined ? '' : `; since ${since}`}`),
-    item(`Code: [${definition.file}](../packages/validation/src/${definition.file})`),
+    ...wrap(`**${sentence.replaceAll('*', '\\*')}** ${definition.reason}`.replaceAll('<', '&lt;')),
+    '',
+    item(`${condition}${exceptions === undefined ? '' : ` Exceptions: ${exceptions}`}`),
+    ...own.map(([, message]) => item(`\`${message}\``)),
+    item(`[Source](../packages/validation/src/${definition.file}): ${source}${since === undefined ? '' : `; since ${since}`}`),
     '',
   ].join('\n');
 }
@@ -93,8 +91,9 @@ export function rules(): Generated {
     '# Rules',
     '',
     'Every error of `@gardener-inplace/validation` carries the id of its rule. Search this page for the id or the message.',
-    '_Source_ names the function in [Gardener](https://github.com/gardener/gardener) that the rule follows, unless it says',
-    'otherwise, and the first release that had it. See also the [differences from upstream](differences.md) and',
+    'Each entry has the rule and its reason, the error, and its messages. _Source_ links to our code, and names the',
+    'function in [Gardener](https://github.com/gardener/gardener) that the rule follows, unless it says otherwise, and the',
+    'first release that had it. See also the [differences from upstream](differences.md) and',
     '[how to add a rule](maintainers/rules.md).',
     '',
     ...chapters.flatMap((chapter) => [

@@ -26,12 +26,15 @@ const linked = (text: string, page: Page): string =>
 
 const entryText = (usage: string, text: string, page: Page): string => `\`${usage}\`${text === '' ? '' : `: ${linked(text, page)}`}`;
 
+/** Fields of different types that say the same at some length count as one. */
+const wordingOf = ({ id, usage, text, fields }: Field): string => (fields.length === 0 && text.length > 40 ? `${usage} ${text}` : id);
+
 /**
  * A list item with its fields below it. Each field is described once per page; later lists point to that place. Fields without a
  * description share a line.
  */
 function withFields(head: string, fields: readonly Field[], owner: string, level: number, page: Page): string[] {
-  const homeOf = new Map(fields.map((field) => [field, page.shown.get(field.id)]));
+  const homeOf = new Map(fields.map((field) => [field, page.shown.get(field.id) ?? page.shown.get(wordingOf(field))]));
   const fresh = fields.filter((field) => homeOf.get(field) === undefined);
   const homes = [...new Set(homeOf.values())].filter((home) => home !== undefined);
   const see = (home: string): string => (home === owner ? 'as above.' : `as in ${mention(home, page)}.`);
@@ -39,7 +42,7 @@ function withFields(head: string, fields: readonly Field[], owner: string, level
   if (fresh.length === 0 && homes.length === 1)
     return item(`${head}${head.endsWith('.') ? ' Fields' : ': fields'} ${see(homes[0]!)}`, level);
 
-  for (const { id } of fresh) page.shown.set(id, owner);
+  for (const field of fresh) for (const key of [field.id, wordingOf(field)]) page.shown.set(key, owner);
   const bare = fresh.filter((field) => field.text === '' && field.fields.length === 0);
   const described = fresh
     .filter((field) => !bare.includes(field))
