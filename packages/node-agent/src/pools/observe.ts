@@ -116,7 +116,7 @@ async function readCluster(
   // A watch would send every status write of a pool to every node.
   if (read === 'all' || memory.pools === undefined || monotonic(ports.clock) >= memory.pools.until) {
     const list = await ports.listPools(read === 'all' ? 'consistent' : 'cache');
-    memory.pools = { ...list, until: monotonic(ports.clock) + (24 + 12 * Math.random()) * timeouts.poll };
+    memory.pools = { ...list, until: monotonic(ports.clock) + Math.ceil((24 + 12 * Math.random()) * timeouts.poll) };
   }
   const { obeyed = [], selectedBy } = assignmentOf(node, memory.pools.pools);
   const problem = problemWith(node, selectedBy, obeyed, memory.pools);

@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { readAgentConfig } from '../../src/config/read-agent-config.js';
 import type { CommandResult } from '../../src/ports.js';
@@ -153,4 +153,16 @@ describe('a config with inPlacePools', () => {
     const reading = readAgentConfig({ inPlacePools: true, kubeconfig: '/kubeconfig', ...keys });
     expect(reading.ok ? [] : reading.problems.map(({ path }) => path).sort()).toEqual(paths);
   });
+});
+
+it('does not spin on a pause that is too short for its clock', async () => {
+  const random = jest.spyOn(Math, 'random').mockReturnValue(1e-9);
+  const host = createHost(pool());
+  host.state.bootedAt = host.memory.now();
+  let pauses = 0;
+  await host.pass(2, () => {
+    if ((pauses += 1) >= 1000) void host.memory.ports.clock.sleep(60_000, new AbortController().signal);
+  });
+  random.mockRestore();
+  expect(pauses).toBeLessThan(1000);
 });
