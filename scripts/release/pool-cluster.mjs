@@ -22,7 +22,7 @@ const programs = {
 
 const script = (line) => `#!/bin/sh\ncd "$INPLACE_ROOT" || exit 2\n${line}\n`;
 
-const podOn = (nodeName) => ({
+export const podOn = (nodeName) => ({
   metadata: {
     namespace: 'default',
     name: `web-${nodeName}`,

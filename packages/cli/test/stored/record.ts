@@ -1,4 +1,5 @@
 import { mkdir, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { marks } from '@gardener-inplace/api';
 import { candidate, interruptAt, startShootCluster } from '../conductor/shoot-cluster.js';
@@ -9,20 +10,28 @@ const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
 await mkdir(directory, { recursive: true });
 
+// tsup bundles the plugin's libraries, some of which are CommonJS.
+Object.assign(globalThis, { require: createRequire(import.meta.url) });
+
 const shoot = await startShootCluster(['a', 'b', 'c', 'd']);
 const save = (name: string): Promise<void> => writeFile(join(directory, `${name}.golden.yaml`), shoot.cluster.save());
-const roll = (time: string, until: string, flags = '') =>
-  shoot.run(`roll gpu --yes${flags}`, { ...interruptAt(until), now: () => new Date(`2026-11-30T${time}:00Z`) });
+async function roll(time: string, until: string, flags = ''): Promise<void> {
+  const { code, stderr } = await shoot.run(`roll gpu --yes${flags}`, {
+    ...interruptAt(until),
+    now: () => new Date(`2026-11-30T${time}:00Z`),
+  });
+  if (code !== 130) throw new Error(`roll ended before it printed "${until}": ${stderr}`);
+}
 shoot.onSelected = () => undefined;
 
-await roll('12:00', 'pool gpu:', ' --canary 1 --soak 1h --max-unavailable 2');
+await roll('12:00', 'node/a selected', ' --canary 1 --soak 1h --max-unavailable 2');
 await save('canary-away');
 
 shoot.finish('a');
 await roll('12:10', 'lasts until');
 await save('soaking');
 
-await roll('13:10', '2 away');
+await roll('13:10', 'node/c selected');
 shoot.put('c', { ...candidate, [marks.selected]: 'true', [marks.updateResult]: 'failed' }, 'UpdateFailed');
 const stored = new AbortController();
 shoot.cluster.onWrite(({ resource }) => resource.kind === 'Lease' && stored.abort());

@@ -10,9 +10,15 @@ afterEach(() => shoot.stop());
 
 const recordKey = 'inplace.gardener.cloud/conductor-record';
 
-async function open(name: string, change?: (policy: object) => object): Promise<void> {
+/** The progress is stored in two parts, and read as one. */
+interface StoredRecord {
+  readonly progress: string;
+  readonly moreProgress?: object;
+}
+
+async function open(release: string, name: string, change?: (policy: object) => object): Promise<void> {
   shoot = await startShootCluster([]);
-  shoot.cluster.load(readFileSync(join(import.meta.dirname, `1330c7a/${name}.golden.yaml`), 'utf8'));
+  shoot.cluster.load(readFileSync(join(import.meta.dirname, `${release}/${name}.golden.yaml`), 'utf8'));
   if (change === undefined) return;
   const { metadata } = lease()!;
   const record = JSON.parse(metadata.annotations?.[recordKey] ?? '') as { policy: object };
@@ -24,21 +30,25 @@ const at = (time: string) => ({ now: () => new Date(`2026-11-30T${time}:00Z`) })
 const lease = () => shoot.cluster.store.list(resources.leases)[0];
 
 // No call repeats the flags: canary, soak and limit come from the Lease.
-describe('a rollout that the conductor of 1330c7a left half way', () => {
+describe.each(['1330c7a', '417bbd0'])('a rollout that the conductor of %s left half way', (release) => {
   it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
-    await open(name);
-    const stored: unknown = JSON.parse(lease()?.metadata.annotations?.[recordKey] ?? '');
-    expect(readConductorRecord(lease())).toMatchObject({ ok: true, value: stored });
+    await open(release, name);
+    const stored = JSON.parse(lease()?.metadata.annotations?.[recordKey] ?? '') as StoredRecord;
+    const { progress, moreProgress, ...rest } = stored;
+    const read = readConductorRecord(lease());
+    expect(read).toMatchObject({ ok: true, value: rest });
+    expect(read.ok && JSON.parse(read.value?.progress ?? '')).toEqual({ ...JSON.parse(progress), ...moreProgress });
   });
 
   const expectTheEnd = async (selections: readonly string[]): Promise<void> => {
     expect([(await shoot.run('roll gpu --yes', at('13:20'))).code, shoot.selections]).toEqual([0, selections]);
-    const record = { startedAt: '2026-11-30T12:00:00.000Z', maxUnavailable: 2, slots: [], finishedCount: 4, endedAt: expect.any(String) };
+    const startedAt = expect.stringMatching(/^2026-11-30T12:00:00(\.000)?Z$/);
+    const record = { startedAt, maxUnavailable: 2, slots: [], finishedCount: 4, endedAt: expect.any(String) };
     expect(readConductorRecord(lease())).toMatchObject({ value: record });
   };
 
   it.each(['canary-away', 'soaking'])('%s: the canary soaks for its hour, then the others follow', async (name) => {
-    await open(name);
+    await open(release, name);
     if (name === 'canary-away') shoot.finish('a');
     await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('12:10') });
     await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:09') });
@@ -46,39 +56,39 @@ describe('a rollout that the conductor of 1330c7a left half way', () => {
     await expectTheEnd(['b', 'c', 'd']);
   });
 
-  describe('with the time zone BST, which it took for Dhaka', () => {
-    // At 13:20 this window is open in Dhaka, and closed in London.
-    const window = { start: '18:00', end: '22:00' };
-    const openWithZone = () => open('soaking', (policy) => ({ ...policy, window, timeZone: 'BST' }));
-
-    it('the record opens whole, and status and simulate say why nothing starts', async () => {
-      await openWithZone();
-      expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'BST', soak: '1h' } } });
-      for (const command of ['status gpu', 'simulate gpu', 'simulate gpu -o html']) {
-        const { code, stdout, stderr } = await shoot.run(command, at('13:20'));
-        expect([code, stdout + stderr]).toEqual([0, expect.stringMatching(/BST is ambiguous.*Europe\/London/)]);
-      }
-      expect((await shoot.run('status gpu -o html', at('13:20'))).code).toBe(0);
-    });
-
-    it('roll asks for a zone, and then goes on with the rest of the policy', async () => {
-      await openWithZone();
-      expect(await shoot.run('roll gpu --yes', at('13:20'))).toMatchObject({
-        code: 1,
-        stderr: expect.stringMatching(/Europe\/London[^]*--time-zone/),
-      });
-      const waits = interruptAt('the next node can start at 2026-11-30T18:00:00+01:00 (Europe/Berlin)');
-      const { code } = await shoot.run('roll gpu --yes --time-zone Europe/Berlin', { ...waits, ...at('13:20') });
-      expect([code, shoot.selections]).toEqual([130, []]);
-      expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'Europe/Berlin', soak: '1h' } } });
-    });
-  });
-
   it('failed: the running and the failed update keep their slots until they end', async () => {
-    await open('failed');
+    await open(release, 'failed');
     await shoot.run('roll gpu --yes', { ...interruptAt('pool gpu:'), ...at('13:16') });
     expect(shoot.selections).toEqual([]);
     for (const name of ['b', 'c']) shoot.finish(name);
     await expectTheEnd(['d']);
+  });
+});
+
+describe('a rollout of 1330c7a with the time zone BST, which it took for Dhaka', () => {
+  // At 13:20 this window is open in Dhaka, and closed in London.
+  const window = { start: '18:00', end: '22:00' };
+  const openWithZone = () => open('1330c7a', 'soaking', (policy) => ({ ...policy, window, timeZone: 'BST' }));
+
+  it('the record opens whole, and status and simulate say why nothing starts', async () => {
+    await openWithZone();
+    expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'BST', soak: '1h' } } });
+    for (const command of ['status gpu', 'simulate gpu', 'simulate gpu -o html']) {
+      const { code, stdout, stderr } = await shoot.run(command, at('13:20'));
+      expect([code, stdout + stderr]).toEqual([0, expect.stringMatching(/BST is ambiguous.*Europe\/London/)]);
+    }
+    expect((await shoot.run('status gpu -o html', at('13:20'))).code).toBe(0);
+  });
+
+  it('roll asks for a zone, and then goes on with the rest of the policy', async () => {
+    await openWithZone();
+    expect(await shoot.run('roll gpu --yes', at('13:20'))).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/Europe\/London[^]*--time-zone/),
+    });
+    const waits = interruptAt('the next node can start at 2026-11-30T18:00:00+01:00 (Europe/Berlin)');
+    const { code } = await shoot.run('roll gpu --yes --time-zone Europe/Berlin', { ...waits, ...at('13:20') });
+    expect([code, shoot.selections]).toEqual([130, []]);
+    expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'Europe/Berlin', soak: '1h' } } });
   });
 });

@@ -64,7 +64,7 @@ const firstScenarios: readonly Scenario[] = courses.flatMap((course) =>
 
 export const soakMinutes = 10;
 
-export const withCanary: Scenario = {
+const withCanary: Scenario = {
   name: 'canary-shipped',
   release: '1330c7a',
   policy: { vocabulary: 'shipped', canary: 1, soak: `${soakMinutes}m`, maxUnavailable: 2, pauseBetweenWaves: '1m' },
@@ -72,7 +72,16 @@ export const withCanary: Scenario = {
   deployments: deploymentsOf({ replicas: 4, unavailable: 2 }),
 };
 
-export const scenarios: readonly Scenario[] = [...firstScenarios, withCanary];
+const again = (name: string, release: string): Scenario => ({
+  ...[...firstScenarios, withCanary].find((scenario) => scenario.name === name)!,
+  release,
+});
+
+export const scenarios: readonly Scenario[] = [
+  ...firstScenarios,
+  withCanary,
+  ...['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) => again(name, '417bbd0')),
+];
 
 /** Names the machine class that every machine must have from now on. */
 export async function useClass({ client, deployments }: Fleet, name: string): Promise<void> {

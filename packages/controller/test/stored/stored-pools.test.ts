@@ -3,17 +3,31 @@ import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace
 import { findCondition, mergePatch, nameOf } from '@gardener-inplace/api/helpers';
 import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { createVirtualTime } from '@gardener-inplace/simulation';
-import { assignmentOf, decodeNode, hostReportOf, type NodeEvent, stagingOf, transitionNode } from '@gardener-inplace/state-machine';
+import {
+  assignmentOf,
+  claimId,
+  decodeNode,
+  hostReportOf,
+  type NodeEvent,
+  stagingOf,
+  transitionNode,
+} from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { runInPlacePools, sendWrites } from '../../src/index.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 const minute = 60_000;
 
-const statesOf = (course: string) => readStates({ release: '19d03a0', name: `pool-${course}` });
+const statesOf = (release: string, course: string) => readStates({ release, name: `pool-${course}` });
 const nodesOf = ({ objects }: StoredState) => Object.values(objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
 const phaseOf = (node: Node) => decodeNode(node).phase;
 const isCordoned = ({ spec }: Node): boolean => spec?.unschedulable === true;
+
+/** What an agent repeats in its report, if its release does. */
+function latestClaimOf(node: Node): string {
+  const { claim, lastUpdate = '' } = decodeNode(node).marks;
+  return claim === undefined ? lastUpdate : claimId(claim);
+}
 
 let stop: () => Promise<void>;
 afterEach(() => stop());
@@ -42,7 +56,9 @@ async function goOnFrom(state: StoredState) {
   async function actAsAgent(node: Node): Promise<void> {
     const [{ revision }, { request, report }] = [assignmentOf(node, [pool()]), stagingOf(node)];
     const answer = node.status?.nodeInfo?.osImage === 'v2' ? 'up-to-date' : 'outdated';
-    if (hostReportOf(node)?.state !== answer) note(node, marks.hostReport, { revision, state: answer, at: now() });
+    const last = hostReportOf(node);
+    const heard = last?.heard === undefined ? undefined : latestClaimOf(node);
+    if (last?.state !== answer || last.heard !== heard) note(node, marks.hostReport, { revision, state: answer, at: now(), heard });
     else if (request !== undefined && report?.state !== 'staged') note(node, marks.staging, { state: 'staged', checksum: revision });
     else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started'))) seen.started.push(nameOf(node));
     else if (phaseOf(node) === 'Updating' && answer === 'outdated') patch(node, { status: { nodeInfo: { osImage: 'v2', bootID: 'new' } } });
@@ -87,15 +103,15 @@ async function goOnFrom(state: StoredState) {
 }
 
 /** The last state for each combination of phases, in which the record is furthest ahead of the nodes. */
-const landmarks = (course: string) =>
-  [...new Map(statesOf(course).map((state) => [nodesOf(state).map(phaseOf).join(), state]))].map(([phases, state]) => ({
+const landmarks = (release: string, course: string) =>
+  [...new Map(statesOf(release, course).map((state) => [nodesOf(state).map(phaseOf).join(), state]))].map(([phases, state]) => ({
     course,
     phases,
     state,
   }));
 
-describe('an InPlacePool that 19d03a0 left half way', () => {
-  const moments = [...landmarks('automatic'), ...landmarks('manual')].filter(({ phases }) =>
+describe.each(['19d03a0', '417bbd0'])('an InPlacePool that %s left half way', (release) => {
+  const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(({ phases }) =>
     /Selected|Draining|Ready|Updating|Succ/.test(phases),
   );
 
@@ -107,7 +123,7 @@ describe('an InPlacePool that 19d03a0 left half way', () => {
   });
 
   it('lets its canary soak to the end, and takes no second one', async () => {
-    const state = statesOf('soaking').at(-1)!;
+    const state = statesOf(release, 'soaking').at(-1)!;
     const { seen, nodes, pass, finish } = await goOnFrom({ ...state, now: new Date(Date.parse(state.now) + 50 * minute).toISOString() });
     await pass(9 * minute);
     expect(nodes().map(phaseOf)).toEqual(['Idle', 'Candidate', 'Candidate']);
@@ -116,7 +132,7 @@ describe('an InPlacePool that 19d03a0 left half way', () => {
   });
 
   it('stays stopped by its failed node until that is retried', async () => {
-    const { seen, nodes, pool, send, pass, finish } = await goOnFrom(statesOf('failed').at(-1)!);
+    const { seen, nodes, pool, send, pass, finish } = await goOnFrom(statesOf(release, 'failed').at(-1)!);
     await pass(10 * minute);
     expect(nodes().map(phaseOf)).toEqual(['Failed', 'Candidate', 'Candidate']);
     expect(findCondition(pool(), 'Blocked')?.status).toBe('True');

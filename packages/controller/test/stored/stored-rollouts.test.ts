@@ -7,7 +7,7 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { parse } from 'yaml';
 import { type Fleet, startFleet, systemOf } from './fleet.js';
 import { rehearseFrom } from './rehearsed.js';
-import { classesOf, isClean, rollOut, type Scenario, scenarios, soakMinutes, wantedClasses, withCanary } from './scenarios.js';
+import { classesOf, isClean, rollOut, type Scenario, scenarios, soakMinutes, wantedClasses } from './scenarios.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 interface Pool {
@@ -44,7 +44,7 @@ const uidsOf = ({ objects }: StoredState, kind: string): readonly string[] =>
 const keepsMachines = ({ name }: Scenario): boolean => !name.startsWith('surge');
 
 describe('a rollout that an earlier release left half way', () => {
-  it.each(scenarios)('$name: ends well from every state that was stored', (scenario) => {
+  it.each(scenarios)('$release, $name: ends well from every state that was stored', (scenario) => {
     const states = readStates(scenario);
     expect(states.length).toBeGreaterThan(30);
     for (const [index, state] of states.entries()) {
@@ -68,7 +68,7 @@ function landmarks() {
         const landmark = `${scenario.release} ${scenario.policy.vocabulary} ${phase}`;
         if (seen.has(landmark)) return [];
         seen.add(landmark);
-        return [{ name: scenario.name, phase, scenario, state }];
+        return [{ name: `${scenario.release}, ${scenario.name}`, phase, scenario, state }];
       });
     }),
   );
@@ -91,7 +91,9 @@ describe('the controller on a saved cluster of an earlier release', () => {
     expect(ending(pool)).toEqual(goodEnding(pool));
   });
 
-  it('lets the canary of 1330c7a soak to its end, and takes no second one', async () => {
+  const canaries = scenarios.filter(({ policy }) => policy.canary !== undefined);
+
+  it.each(canaries)('lets the canary of $release soak to its end, and takes no second one', async (withCanary) => {
     const states = readStates(withCanary);
     const isBack = ({ objects }: StoredState): boolean => objects['Node node-0']?.metadata.annotations?.[marks.lastUpdate] !== undefined;
     const back = states.find(isBack)!;

@@ -17,6 +17,10 @@ const courses = [
   { release: '1330c7a', course: 'failed-gep', states: 32, vocabulary: 'gep' },
   { release: '1330c7a', course: 'retried', states: 51, vocabulary: 'shipped' },
   { release: '1330c7a', course: 'replaced', states: 56, vocabulary: 'shipped' },
+  { release: '417bbd0', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
+  { release: '417bbd0', course: 'failed-gep', states: 36, vocabulary: 'gep' },
+  { release: '417bbd0', course: 'retried', states: 57, vocabulary: 'shipped' },
+  { release: '417bbd0', course: 'replaced', states: 68, vocabulary: 'shipped' },
 ] as const;
 
 const success = { shipped: { [marks.updateResult]: 'successful' }, gep: { [marks.updateSuccessful]: 'true' } } as const;

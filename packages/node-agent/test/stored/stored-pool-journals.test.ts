@@ -21,8 +21,6 @@ interface StoredHost {
   readonly running: string;
 }
 
-const statesOf = (course: string) => readStates<StoredHost>('19d03a0', `pool-${course}`);
-
 const runOf = ({ journal = '{}' }: StoredHost) => (JSON.parse(journal) as { pool?: { run?: { step: string } } }).pool?.run;
 
 /** Today's agent on the host, whose command died with the earlier agent. */
@@ -54,7 +52,9 @@ function order(host: Host, ...events: readonly ('retry-requested' | 'drained')[]
   }
 }
 
-describe('a host of an InPlacePool whose agent of 19d03a0 was killed', () => {
+describe.each(['19d03a0', '417bbd0'])('a host of an InPlacePool whose agent of %s was killed', (release) => {
+  const statesOf = (course: string) => readStates<StoredHost>(release, `pool-${course}`);
+
   /** What is left to do at each step of the journal's run. */
   const left: Readonly<Record<string, string>> = { reboot: 'reboot', verify: '', report: '' };
 

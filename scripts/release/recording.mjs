@@ -1,0 +1,46 @@
+// What the recorders share: the packages of a built release, and the files of test/stored.
+import { execFileSync } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { inRoot } from '../stages/root.mjs';
+import { writeFiles } from './sandbox.mjs';
+
+const keyOf = ({ kind, metadata }) => [kind, metadata.namespace, metadata.name].filter(Boolean).join(' ');
+
+/** Objects by kind, namespace and name. */
+export const byKey = (objects) => Object.fromEntries(objects.map((object) => [keyOf(object), object]));
+
+/**
+ * Opens the checkout that the command line names.
+ * @param {string} script the caller's name, for the usage
+ */
+export const openRelease = async (script) => {
+  const [checkout] = process.argv.slice(2);
+  if (checkout === undefined) throw new Error(`usage: node scripts/release/${script} BUILT_CHECKOUT`);
+  const packages = resolve(checkout, 'packages');
+  const release = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], { cwd: checkout, encoding: 'utf8' }).trim();
+  const load = (name) => import(pathToFileURL(join(packages, name, 'dist/index.js')).href);
+  const { mergePatchOf } = await load('kube-runtime');
+
+  /** Collects states as lines of merge patches, and skips those that differ from the one before only by times and versions. */
+  const createSeries = (lineOf) => {
+    const lines = [];
+    let last = {};
+    let lastSignature = '';
+    const add = (state) => {
+      const signature = JSON.stringify(state).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z|"resourceVersion":"\d+"/g, '');
+      if (signature === lastSignature) return;
+      lines.push(`${JSON.stringify(lineOf(mergePatchOf(last, state)))}\n`);
+      last = state;
+      lastSignature = signature;
+    };
+    return { lines, add };
+  };
+
+  const store = (program, name, { lines }) => {
+    writeFiles(inRoot('packages', program, 'test/stored', release), { [`${name}.golden.jsonl`]: lines.join('') });
+    console.log(`${name}: ${lines.length} states for ${program}`);
+  };
+
+  return { packages, load, createSeries, store };
+};
