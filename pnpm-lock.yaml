@@ -132,12 +132,15 @@ importers:
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../packages/kube-runtime
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../packages/rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../packages/test-cluster
@@ -159,9 +162,9 @@ importers:
       '@gardener-inplace/controller':
         specifier: workspace:^
         version: link:../../packages/controller
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/rollout':
         specifier: workspace:^
-        version: link:../../packages/state-machine
+        version: link:../../packages/rollout
       '@kubernetes/client-node':
         specifier: ^1.4.0
         version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
@@ -195,12 +198,12 @@ importers:
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../../packages/kube-runtime
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster
@@ -305,12 +308,15 @@ importers:
       '@gardener-inplace/node-agent':
         specifier: workspace:^
         version: link:../node-agent
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../test-cluster
@@ -335,9 +341,12 @@ importers:
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../kube-runtime
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/node-state':
         specifier: workspace:^
-        version: link:../state-machine
+        version: link:../node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../rollout
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../validation
@@ -394,9 +403,12 @@ importers:
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../kube-runtime
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/node-state':
+        specifier: workspace:*
+        version: link:../node-state
+      '@gardener-inplace/rollout':
         specifier: workspace:^
-        version: link:../state-machine
+        version: link:../rollout
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../worker-pool
@@ -417,6 +429,21 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
+  packages/node-state:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../api
+
+  packages/rollout:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../api
+      '@gardener-inplace/node-state':
+        specifier: workspace:*
+        version: link:../node-state
+
   packages/simulation:
     dependencies:
       '@gardener-inplace/api':
@@ -428,9 +455,9 @@ importers:
       '@gardener-inplace/kube-runtime':
         specifier: workspace:^
         version: link:../kube-runtime
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/node-state':
         specifier: workspace:^
-        version: link:../state-machine
+        version: link:../node-state
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../worker-pool
@@ -447,9 +474,12 @@ importers:
 
   packages/state-machine:
     dependencies:
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../api
+      '@gardener-inplace/node-state':
+        specifier: workspace:*
+        version: link:../node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:*
+        version: link:../rollout
 
   packages/test-cluster:
     dependencies:
@@ -509,9 +539,12 @@ importers:
       '@gardener-inplace/node-agent':
         specifier: workspace:^
         version: link:../../../packages/node-agent
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/node-state':
         specifier: workspace:^
-        version: link:../../../packages/state-machine
+        version: link:../../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../../packages/rollout
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../../packages/test-cluster
@@ -522,6 +555,9 @@ importers:
         specifier: workspace:^
         version: link:../../../packages/worker-pool
     devDependencies:
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../../packages/state-machine
       '@kubernetes/client-node':
         specifier: ^1.4.0
         version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
@@ -591,12 +627,15 @@ importers:
       '@gardener-inplace/node-agent':
         specifier: workspace:^
         version: link:../../packages/node-agent
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../packages/rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster
@@ -660,9 +699,12 @@ importers:
       '@gardener-inplace/node-agent':
         specifier: workspace:^
         version: link:../../../packages/node-agent
-      '@gardener-inplace/state-machine':
+      '@gardener-inplace/node-state':
         specifier: workspace:^
-        version: link:../../../packages/state-machine
+        version: link:../../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../../packages/rollout
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../../../packages/validation
@@ -735,12 +777,15 @@ importers:
       '@gardener-inplace/node-agent':
         specifier: workspace:^
         version: link:../../packages/node-agent
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../packages/rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster

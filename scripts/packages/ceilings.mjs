@@ -12,8 +12,10 @@ const ceilings = {
   'declared-features': 250,
   'kube-runtime': 600,
   'node-agent': 660,
+  'node-state': 200,
+  rollout: 1630,
   simulation: 350,
-  'state-machine': 1625,
+  'state-machine': 40,
   'test-cluster': 500,
 };
 

@@ -4,7 +4,16 @@ import { inRoot } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
 /** Packages that must also type-check where no types of Node are installed. */
-export const pure = ['api', 'validation', 'worker-pool', 'state-machine', 'declared-features', 'admission-handlers'];
+export const pure = [
+  'api',
+  'validation',
+  'worker-pool',
+  'node-state',
+  'rollout',
+  'state-machine',
+  'declared-features',
+  'admission-handlers',
+];
 
 /** Compiles consumers of the installed packages, in strict mode and with declarations checked. */
 export const typeCheckConsumers = async (packed, folder) => {

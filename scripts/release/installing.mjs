@@ -121,6 +121,6 @@ export const installTarballs = async ({ repository, project, registry }) => {
   assert.ok(!existsSync(join(repository, 'dist')), "the prepare script must do nothing in a developer's checkout");
   const user = project('tarballs');
   await runIn(user, ['sh', '-c', line]);
-  await assertOnly(user, ['api', 'state-machine']);
+  await assertOnly(user, ['api', 'node-state', 'rollout', 'state-machine']);
   await assertNeverAsked(registry);
 };

@@ -92,7 +92,7 @@ export const suites = [
   },
   {
     name: 'explore',
-    after: '`state-machine`',
+    after: '`node-state`, `rollout`',
     command: 'npm run explore',
     limit: 35,
   },

@@ -1,5 +1,7 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
-import { forecastConductor, planRollout, type PoolPolicy, type PoolSnapshot, type RolloutForecast } from '@gardener-inplace/state-machine';
+import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '@gardener-inplace/rollout';
+import { forecastConductor } from '@gardener-inplace/rollout/conductor';
+import { planRollout } from '@gardener-inplace/rollout/machines';
 import type { Comparison } from '../row.js';
 import { poolOf } from './pool-plan.js';
 

@@ -1,5 +1,7 @@
 import type { Machine, MachineDeployment, MachineSet, Node } from '@gardener-inplace/api';
-import { planPool, readMarks, templateHashOf, type PoolSnapshot } from '@gardener-inplace/state-machine';
+import { readMarks } from '@gardener-inplace/node-state/marks';
+import { planPool, type PoolSnapshot } from '@gardener-inplace/rollout';
+import { templateHashOf } from '@gardener-inplace/rollout/machines';
 import type { Comparison } from '../row.js';
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { resources } from '@gardener-inplace/api';
 import { controllerManifests } from '@gardener-inplace/controller';
-import { readiness } from '@gardener-inplace/state-machine';
+import { readiness } from '@gardener-inplace/node-state/agent';
 import type { Row } from '../row.js';
 import { startLargeCluster } from './large-cluster.js';
 import { startLimitedProgram } from './limited-program.js';

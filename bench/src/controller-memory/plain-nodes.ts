@@ -12,7 +12,7 @@ import {
   resultPatch,
   stagingOf,
   type StagingReport,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/node-state/agent';
 import type { Row } from '../row.js';
 import { nodeOptions } from './controller-memory.js';
 import { type LargeCluster, startLargeCluster } from './large-cluster.js';

@@ -1,7 +1,7 @@
 // The world as a planner meets it: Kubernetes objects to read, and writes to send.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { createEvictionMemory } from '@gardener-inplace/controller';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import type { ModelBudget, ModelPod, World } from './world.js';
 
 const [namespace, hostname] = ['apps', 'kubernetes.io/hostname'];

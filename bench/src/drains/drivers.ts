@@ -1,6 +1,17 @@
 // The ways to update a world: the shell loop, and each kind of pool through its public planner.
 import { type InPlacePool, type Machine, type MachineDeployment, type MachineSet, marks } from '@gardener-inplace/api';
-import * as library from '@gardener-inplace/state-machine';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
+import { assignmentOf } from '@gardener-inplace/node-state/agent';
+import {
+  type ConductorSnapshot,
+  explain,
+  type NodesPlan,
+  planConductor,
+  planNodes,
+  planPool,
+  type PoolSnapshot,
+} from '@gardener-inplace/rollout';
+import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { poolOf } from '../comparisons/pool-plan.js';
 import { clientOf } from './client.js';
 import type { World } from './world.js';
@@ -36,9 +47,9 @@ function settle(world: World, pass: () => boolean): void {
 
 function runAgents(world: World): void {
   for (const name of world.names.filter((each) => world.isCordoned(each) && !world.isDown(each))) {
-    const { phase } = library.decodeNode(world.node(name));
+    const { phase } = decodeNode(world.node(name));
     if (phase !== 'Ready' && phase !== 'Updating') continue;
-    const next = library.transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
+    const next = transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
       now: world.time(),
     });
     if (next.ok && clientOf(world).send(next.patches) && phase === 'Ready') world.reboot(name);
@@ -60,7 +71,7 @@ const machines =
     const objects = { machinedeployments: pool.deployments, machinesets: pool.machineSets, machines: pool.machines };
     for (const [plural, list] of Object.entries(objects)) for (const each of list) store.create(plural, each, world.time(-1440));
     store.patch('machinedeployments', 'pool', { spec: { strategy: { inPlaceUpdate: { maxUnavailable, orchestrationType } } } });
-    const snapshot = ({ pods, ...rest } = read()): library.PoolSnapshot => ({
+    const snapshot = ({ pods, ...rest } = read()): PoolSnapshot => ({
       ...rest,
       pods: pods.filter(({ spec }) => spec?.nodeName !== undefined),
       otherPods: pods.filter(({ spec }) => spec?.nodeName === undefined),
@@ -73,12 +84,11 @@ const machines =
       settle(world, () => {
         runAgents(world);
         if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
-        return library
-          .planPool(snapshot(), {}, world.time())
+        return planPool(snapshot(), {}, world.time())
           .map(({ writes }) => send(writes))
           .includes(true);
       });
-      return world.names.every(world.isUpdated) && library.explain(snapshot(), {}, world.time()).isComplete;
+      return world.names.every(world.isUpdated) && explain(snapshot(), {}, world.time()).isComplete;
     };
   };
 
@@ -117,8 +127,8 @@ const conductor: Driver = (world, maxUnavailable) => {
   return () => {
     settle(world, () => {
       reconcileMachines();
-      const [lease] = world.store.list<library.ConductorSnapshot['lease']>('leases');
-      const { state, writes } = library.planConductor({ ...read(), otherNodes: [], pool: 'pool', lease }, { maxUnavailable }, world.time());
+      const [lease] = world.store.list<ConductorSnapshot['lease']>('leases');
+      const { state, writes } = planConductor({ ...read(), otherNodes: [], pool: 'pool', lease }, { maxUnavailable }, world.time());
       isComplete = state === 'done';
       send(writes);
       return writes.length > 0;
@@ -129,12 +139,12 @@ const conductor: Driver = (world, maxUnavailable) => {
 
 const nodes: Driver = (world, maxUnavailable) => {
   const { read, send } = clientOf(world);
-  let plan: library.NodesPlan | undefined;
+  let plan: NodesPlan | undefined;
   return () => {
     settle(world, () => {
       runAgents(world);
       const record = plan?.record;
-      plan = library.planNodes({ ...read(), otherNodes: [], target: 'v2', record }, { maxUnavailable }, world.time());
+      plan = planNodes({ ...read(), otherNodes: [], target: 'v2', record }, { maxUnavailable }, world.time());
       return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record;
     });
     return plan!.isComplete;
@@ -149,7 +159,7 @@ const inPlacePool =
       metadata: { name: 'pool', generation: 1 },
       spec: { nodeSelector: {}, upToDate: ['check'], reboot: 'Always', orchestrationType, policy: { maxUnavailable } },
     };
-    const { revision } = library.assignmentOf(world.node('node-0'), [pool]);
+    const { revision } = assignmentOf(world.node('node-0'), [pool]);
     let isComplete = false;
     return () => {
       for (const name of world.names.filter((each) => world.minute % 360 === 0 || world.bootsAt.get(each) === world.minute)) {
@@ -160,7 +170,7 @@ const inPlacePool =
         runAgents(world);
         if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
         const record = pool.status?.record;
-        const plan = library.planInPlacePool({ ...read(), pool, pools: [pool], review: { errors: [], refusals: {} } }, world.time());
+        const plan = planInPlacePool({ ...read(), pool, pools: [pool], review: { errors: [], refusals: {} } }, world.time());
         [pool, isComplete] = [{ ...pool, status: plan.status }, plan.isComplete];
         return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.status.record !== record;
       });

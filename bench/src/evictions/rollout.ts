@@ -3,8 +3,8 @@ import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { isReady, nameOf } from '@gardener-inplace/api/helpers';
 import { runNodeRollout } from '@gardener-inplace/controller';
 import { createInformer, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { memoryHost, startKubelets } from '@gardener-inplace/simulation';
-import { decodeNode, transitionNode } from '@gardener-inplace/state-machine';
 
 export const size = { nodes: 12, room: 9, deployments: 24, replicas: 3 };
 

@@ -1,6 +1,6 @@
 import { setInterval as every, setTimeout as sleep } from 'node:timers/promises';
 import { createEvictionMemory, sendWrites } from '@gardener-inplace/controller';
-import { planNodes } from '@gardener-inplace/state-machine';
+import { planNodes } from '@gardener-inplace/rollout';
 import { CoreV1Api, KubeConfig, type KubernetesObject, type ListPromise, ListWatch, PolicyV1Api, Watch } from '@kubernetes/client-node';
 
 const config = new KubeConfig();

@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { assignmentOf, attemptPatch, hostReportOf, readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { type Kubelets, memoryHost } from '@gardener-inplace/simulation';
-import { assignmentOf, attemptPatch, hostReportOf, readiness, resultPatch } from '@gardener-inplace/state-machine';
 
 /** The annotation of a Node that stands for the newest kernel in its /boot. One that ends with `-broken` does not boot. */
 const installedKernel = 'playground/kernel';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { marks, resources } from '@gardener-inplace/api';
-import { policySchema } from '@gardener-inplace/state-machine';
+import { policySchema } from '@gardener-inplace/rollout/policy';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from './landscape/landscape.js';
 import { namespace, poolFixture } from './landscape/pools.js';

@@ -1,6 +1,6 @@
 import { requireOptions } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
-import type { Decision } from '@gardener-inplace/state-machine';
+import type { Decision } from '@gardener-inplace/rollout';
 import { sendWrites, type SendWritesOptions, type SendWritesResult } from './send-writes.js';
 
 /** Where {@link applyDecision} writes to. */

@@ -1,5 +1,5 @@
 import { type Clock, type KubeClient, type Logger, MissingAccessError, requireAccess } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { controlAccess, inPlacePoolAccess, ownNamespaceAccess, targetAccess } from './access.js';
 import { callSecretAccess } from './calls/policy.js';
 

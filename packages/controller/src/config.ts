@@ -1,6 +1,7 @@
 import { isRecord, parseVersion } from '@gardener-inplace/api';
 import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
-import { checkPolicy, policySchema, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
+import { policySchema } from '@gardener-inplace/rollout/policy';
 import { commandProblems } from './calls/policy.js';
 
 /** The configuration file of `gardener-inplace-controller`. */

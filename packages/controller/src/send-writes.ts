@@ -1,6 +1,6 @@
 import { nearMisses } from '@gardener-inplace/api';
 import { createKubeClient, type KubeClient, type KubeConfigShape, type KubeFetch } from '@gardener-inplace/kube-runtime';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
 import { type Performer, performWrites } from './loop/perform.js';
 

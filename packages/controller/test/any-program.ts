@@ -10,8 +10,10 @@ import {
   type Occurrence,
   silentLogger,
 } from '@gardener-inplace/kube-runtime';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
+import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
-import { assignmentOf, decodeNode, hostReportOf, type PoolPolicy, transitionNode } from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { type ControllerOptions, runConductor, runInPlacePools, runNodeRollout, runPoolController, sendWrites } from '../src/index.js';
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type Pod, resources } from '@gardener-inplace/api';
-import { type Decision, planPool, type Write } from '@gardener-inplace/state-machine';
+import { type Decision, planPool, type Write } from '@gardener-inplace/rollout';
 import { applyDecision, createEvictionMemory } from '../src/index.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';
 

@@ -1,6 +1,6 @@
 import { marks, resources } from '@gardener-inplace/api';
 import { type KubeObject, type Occurrence, systemClock } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';
 import { candidate, type ManualPool, readyPod, startManualPool } from './manual-pool.js';

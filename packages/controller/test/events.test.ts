@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
 import { createEventRecorder, type EventRecorder, type Occurrence } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { type PoolWorld, startPoolWorld } from './pool-world.js';
 
 let world: PoolWorld;

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { marks, type Node } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type AnyPool, eventsOf, programs, startAnyPool } from './any-program.js';
 

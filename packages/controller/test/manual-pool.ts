@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { createKubeClient, type Occurrence } from '@gardener-inplace/kube-runtime';
+import type { ConductorPlan, ConductorSnapshot } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
-import type { ConductorPlan, ConductorSnapshot } from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { type ConductorOptions, runConductor } from '../src/index.js';
 

@@ -2,7 +2,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { type InPlacePool, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { controlPlaneLabels, nameOf } from '@gardener-inplace/api/helpers';
-import * as planners from '@gardener-inplace/state-machine';
+import * as planners from '@gardener-inplace/rollout';
+import * as plainPools from '@gardener-inplace/rollout/nodes';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import type { AnyPool } from './any-program.js';
 
@@ -16,13 +17,13 @@ const noting =
     seen.push(snapshot.snapshot ?? snapshot);
     return plan(...given);
   };
-jest.unstable_mockModule('@gardener-inplace/state-machine', () => ({
+jest.unstable_mockModule('@gardener-inplace/rollout', () => ({
   ...planners,
   planPool: noting(planners.planPool),
   planConductor: noting(planners.planConductor),
   planNodes: noting(planners.planNodes),
-  planInPlacePool: noting(planners.planInPlacePool),
 }));
+jest.unstable_mockModule('@gardener-inplace/rollout/nodes', () => ({ ...plainPools, planInPlacePool: noting(plainPools.planInPlacePool) }));
 const { eventsOf, programs, startAnyPool } = await import('./any-program.js');
 
 let pool: AnyPool;

@@ -1,6 +1,6 @@
 import { type Pod, resources } from '@gardener-inplace/api';
 import { createMetrics, type KubeClient, type KubeObject, type Resource, type WatchOptions } from '@gardener-inplace/kube-runtime';
-import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
+import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { controllerManifests } from '../src/index.js';
 import { namespace, startVirtualPool, type VirtualPool } from './virtual-pool.js';

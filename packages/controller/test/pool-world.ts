@@ -1,6 +1,7 @@
 import { type Machine, type MachineDeployment, type MachineSet, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { createKubeClient, createInformer, type ClosableKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
-import { readiness, resultPatch, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { type ControllerOptions, runPoolController } from '../src/index.js';
 import { frozenReads } from './frozen-reads.js';

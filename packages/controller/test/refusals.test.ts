@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import { createFaultyNodes } from '../src/loop/faulty-nodes.js';
 import { refusalBackoff } from '../src/loop/reconcile.js';
 import { pod, type PoolWorld, startPoolWorld } from './pool-world.js';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { type ClosableKubeClient, createKubeClient, type KubeConfigShape } from '@gardener-inplace/kube-runtime';
-import type { Write } from '@gardener-inplace/state-machine';
+import type { Write } from '@gardener-inplace/rollout';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { type ClusterConnection, createEvictionMemory, sendWrites } from '../src/index.js';
 import { pod } from './pool-world.js';

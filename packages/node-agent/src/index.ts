@@ -17,7 +17,8 @@ export { decideOsUpdate, type OsUpdateDecision, type OsUpdateFacts } from './dec
 export { classifyCommand, type CommandVerdict } from './decide/command-output.js';
 export { planChange, type PlanFacts } from './plan/plan-change.js';
 export type { Plan, PlanProblem, TouchedUnit, UnitCommand } from './plan/plan.js';
-export type { Failure, FailureCode, Journal, Order, OsUpdateRecord, Run } from './journal/journal.js';
+export type { Order } from '@gardener-inplace/node-state/agent';
+export type { Failure, FailureCode, Journal, OsUpdateRecord, Run } from './journal/journal.js';
 export { podsToRestart } from './steps/restart-pods.js';
 export { paths } from './paths.js';
 export { createMemoryNode, type MemoryNode, type MemoryNodeOptions } from './memory/memory-node.js';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
-import { readiness, readMarks } from '@gardener-inplace/state-machine';
+import { readiness } from '@gardener-inplace/node-state/agent';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 import { annotationsOf, config, labelsOf, makeReady, runUntilIdle, secretOf, settledNode } from './fixture.js';
 import { orderedNode, reboots, runUntilNoted } from './reboots/machine.js';
 

@@ -1,5 +1,5 @@
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { stagingOf } from '@gardener-inplace/state-machine';
+import { stagingOf } from '@gardener-inplace/node-state/agent';
 import { describe, expect, it } from '@jest/globals';
 import { stagingDelay } from '../src/decide/staging.js';
 import { type MemoryNode, type MemoryNodeOptions, type NodeAgentOptions, type Ports, runNodeAgent } from '../src/index.js';

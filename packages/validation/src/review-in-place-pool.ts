@@ -56,7 +56,7 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
 
 /**
  * Judges an InPlacePool, and its Kubernetes version for each of its nodes. It never throws on a malformed pool. An unknown field is an
- * error only in `spec`. The values of `spec.policy` are left to `checkPolicy` of the state-machine package.
+ * error only in `spec`. The values of `spec.policy` are left to `checkPolicy` of the rollout package.
  *
  * ```ts
  * const { errors, warnings, refusals } = reviewInPlacePool(pool, { pools, nodes, serverVersion: 'v1.33.4', namespace: 'gardener-inplace' });

@@ -17,3 +17,9 @@ export const findCondition = <C extends { readonly type?: string }>(
 export const isReady = (
   object: { readonly status?: { readonly conditions?: readonly { readonly type?: string; readonly status?: string }[] } } | undefined,
 ): boolean => findCondition(object, 'Ready')?.status === 'True';
+
+const noAnnotations: Readonly<Record<string, string>> = Object.freeze({});
+
+/** The annotations of an object. Empty if it has none. */
+export const annotationsOf = (object: { readonly metadata?: Pick<ObjectMeta, 'annotations'> }): Readonly<Record<string, string>> =>
+  object.metadata?.annotations ?? noAnnotations;

@@ -64,3 +64,6 @@ export function requireTimestamp(value: unknown, name: string): string {
   const time = requireTime(value, name);
   return typeof value === 'string' && rfc3339.test(value) ? value : formatTime(time);
 }
+
+/** Whether a string is a valid time. `Date.parse` takes any length, and times that a node wrote go into the records. */
+export const isMoment = (text: string): boolean => text.length <= 40 && !Number.isNaN(Date.parse(text));

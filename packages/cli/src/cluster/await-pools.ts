@@ -1,7 +1,7 @@
 // `status --wait`. It lists the objects anew each time, because a watch that is silently broken could end it on an old state.
 import { listed } from '@gardener-inplace/api/helpers';
 import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { reportPools, stateOf } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';

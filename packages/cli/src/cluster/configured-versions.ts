@@ -1,7 +1,7 @@
 import { inPlaceSpecOf, marks, type Node, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
 import { versionsText } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { nodePools } from '@gardener-inplace/state-machine';
+import { nodePools } from '@gardener-inplace/rollout';
 import { readObjects } from '../files/read-objects.js';
 import type { ConfiguredVersions } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';

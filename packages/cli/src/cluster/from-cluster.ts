@@ -1,5 +1,5 @@
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import type { leadersOf } from '@gardener-inplace/state-machine';
+import type { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { withCluster } from './cluster.js';

@@ -1,6 +1,6 @@
 import { type LabelSelector, type Pod, resources } from '@gardener-inplace/api';
 import { type KubeClient, type KubeObject, listAll, type ListOptions, type Resource } from '@gardener-inplace/kube-runtime';
-import type { PodSource } from '@gardener-inplace/state-machine';
+import type { PodSource } from '@gardener-inplace/rollout/reading';
 import { withProgress } from '../output/progress.js';
 import { slimmed } from '../pools/slim.js';
 import type { Output } from '../run-options.js';

@@ -10,17 +10,11 @@ import {
   readServerVersion,
   type Resource,
 } from '@gardener-inplace/kube-runtime';
-import {
-  agentSecretOf,
-  assignmentOf,
-  awaitedWorkloads,
-  conductorLease,
-  leaderLeases,
-  leadersOf,
-  type LeaseFacts,
-  type NamedPool,
-  needsChecksum,
-} from '@gardener-inplace/state-machine';
+import { assignmentOf } from '@gardener-inplace/node-state/agent';
+import type { NamedPool } from '@gardener-inplace/rollout';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
+import { agentSecretOf, leaderLeases, leadersOf, type LeaseFacts, needsChecksum } from '@gardener-inplace/rollout/machines';
+import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import { type ClusterObjects, conductorFacts, type LoadedPools, type NeededPods, shootInfoName } from '../pools/find-pool.js';
 import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
 import type { Cluster } from './cluster.js';

@@ -11,7 +11,10 @@ import {
 } from '@gardener-inplace/api';
 import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { decodeNode, readConductorRecord, readNeededPods, readRecord } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { readConductorRecord } from '@gardener-inplace/rollout/conductor';
+import { readRecord } from '@gardener-inplace/rollout/machines';
+import { readNeededPods } from '@gardener-inplace/rollout/reading';
 import { type ClusterObjects, hasClaims, type LoadedPools, type NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { poolsByKind } from '../pools/kinds/kinds.js';

@@ -1,4 +1,4 @@
-import { dotDiagram, mermaidDiagram, svgDiagram } from '@gardener-inplace/state-machine';
+import { dotDiagram, mermaidDiagram, svgDiagram } from '@gardener-inplace/node-state/diagrams';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 

@@ -1,6 +1,7 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { podsToDrain, type PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
+import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';

@@ -1,5 +1,6 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import { type NodeReport, possibleTransitions, type PoolReport, type Transition } from '@gardener-inplace/state-machine';
+import { possibleTransitions, type Transition } from '@gardener-inplace/node-state';
+import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { sharedSentenceOf } from '../output/advice.js';

@@ -1,7 +1,9 @@
 import { type InPlacePool, type Node, resources, timeOf } from '@gardener-inplace/api';
 import { nameOf, readDuration, selectsNode } from '@gardener-inplace/api/helpers';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
-import { decodeNode, type Hold, holdPatch, planOrphanedNodes } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { type Hold, holdPatch } from '@gardener-inplace/rollout';
+import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';

@@ -1,4 +1,5 @@
-import { type Finding, lint, readMarks } from '@gardener-inplace/state-machine';
+import { type Finding, lint } from '@gardener-inplace/node-state';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 import type { Call } from '../command-line/command.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';

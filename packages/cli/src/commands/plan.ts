@@ -1,4 +1,5 @@
-import type { Leader, Write } from '@gardener-inplace/state-machine';
+import type { Leader } from '@gardener-inplace/node-state';
+import type { Write } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { advisedReport } from '../output/advice.js';

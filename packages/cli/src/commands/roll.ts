@@ -1,15 +1,8 @@
 import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
-import {
-  checkPolicy,
-  conductorLease,
-  type ConductorPlan,
-  nodePools,
-  type PoolPolicy,
-  readConductorRecord,
-  runningPolicy,
-} from '@gardener-inplace/state-machine';
+import { checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
+import { conductorLease, readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';

@@ -1,4 +1,4 @@
-import { holdOf } from '@gardener-inplace/state-machine';
+import { holdOf } from '@gardener-inplace/rollout';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';

@@ -1,5 +1,5 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import type { SetAside, Write } from '@gardener-inplace/state-machine';
+import type { SetAside, Write } from '@gardener-inplace/rollout';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { ifVisible } from '../cluster/pool-facts.js';
 import { readVisiblePools } from '../cluster/read-pools.js';

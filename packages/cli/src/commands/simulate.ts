@@ -1,5 +1,5 @@
 import { durationText, listed, readDuration } from '@gardener-inplace/api/helpers';
-import { timeText } from '@gardener-inplace/state-machine';
+import { timeText } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';

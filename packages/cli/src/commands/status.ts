@@ -1,4 +1,4 @@
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import type { Block } from '../output/block.js';

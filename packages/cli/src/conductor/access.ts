@@ -1,5 +1,5 @@
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
-import { conductorLease } from '@gardener-inplace/state-machine';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
 
 const shootInfoReference = { namespace: 'kube-system', name: 'shoot-info' } as const;
 

@@ -1,5 +1,5 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';

@@ -1,5 +1,6 @@
 import { durationText, groupBy } from '@gardener-inplace/api/helpers';
-import { type Blocker, type ConductorNode, type ConductorPlan, type RolloutForecast, timeText } from '@gardener-inplace/state-machine';
+import type { Blocker, ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/rollout';
+import { timeText } from '@gardener-inplace/rollout/policy';
 import { detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';

@@ -1,15 +1,15 @@
 import { durationText, listed } from '@gardener-inplace/api/helpers';
-import {
-  type Call as PolicyCall,
-  type CallAnswer,
-  type ConductorNode,
-  type ConductorPlan,
-  type ConductorSnapshot,
-  type ConductorWrite,
-  forecastConductor,
-  type NodeObjects,
-  type PoolPolicy,
-} from '@gardener-inplace/state-machine';
+import type {
+  Call as PolicyCall,
+  CallAnswer,
+  ConductorNode,
+  ConductorPlan,
+  ConductorSnapshot,
+  ConductorWrite,
+  NodeObjects,
+  PoolPolicy,
+} from '@gardener-inplace/rollout';
+import { forecastConductor } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';

@@ -14,7 +14,9 @@ import {
   StartError,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import { conductorLease, poolNameOf, type PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
+import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Cluster } from '../cluster/cluster.js';
 import { ifVisible, isHidden, listPoolLeases } from '../cluster/pool-facts.js';
 import { Problem } from '../problem/problem.js';

@@ -1,5 +1,6 @@
 import { unreplacedVariables } from '@gardener-inplace/api/helpers';
-import { checkPolicy, policyWarnings, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
+import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
 import { writeLine } from '../output/sanitize.js';

@@ -1,7 +1,8 @@
 import { callSecretAccess, eventAccess } from '@gardener-inplace/controller';
 import { accessManifests, configTypes, defineConfig, type Manifest, programManifests } from '@gardener-inplace/kube-runtime';
-import { conductorLease, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, nodeLeaseRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';

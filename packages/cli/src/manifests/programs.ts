@@ -3,7 +3,7 @@ import { isRecord } from '@gardener-inplace/api';
 import type { ControllerManifestOptions, ControllerManifests } from '@gardener-inplace/controller';
 import { ConfigError, type ConfigErrorFacts, type Manifest } from '@gardener-inplace/kube-runtime';
 import type { AgentManifestOptions } from '@gardener-inplace/node-agent';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
 import { warnOfUnmountedDirectories } from '../conductor/calls.js';

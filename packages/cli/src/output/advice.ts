@@ -7,7 +7,7 @@ import {
   type NodeReport,
   type PoolWarning,
   type RolloutForecast,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 
 // The libraries say what to do without naming a tool. This file names the commands.

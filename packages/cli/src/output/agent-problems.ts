@@ -1,5 +1,5 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import type { AgentProblem, NodeReport } from '@gardener-inplace/state-machine';
+import type { AgentProblem, NodeReport } from '@gardener-inplace/rollout';
 import { grouped } from './summarize.js';
 
 export const problemText = ({ code, place, detail, help }: AgentProblem): string =>

@@ -1,4 +1,4 @@
-import type { NodeReport, NodesPlan, PoolPolicy, PoolReport } from '@gardener-inplace/state-machine';
+import type { NodeReport, NodesPlan, PoolPolicy, PoolReport } from '@gardener-inplace/rollout';
 import type { LoadedPools } from '../pools/find-pool.js';
 import type { Doubt, ReportedPool } from '../pools/pool.js';
 import { advisedReport, sentenceOf } from './advice.js';

@@ -1,5 +1,6 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import { holdsSlot, type NodeReport } from '@gardener-inplace/state-machine';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import type { NodeReport } from '@gardener-inplace/rollout';
 import { wrap } from '../help/help.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';

@@ -1,4 +1,4 @@
-import type { NodeReport } from '@gardener-inplace/state-machine';
+import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { counted } from './summarize.js';
 

@@ -1,5 +1,5 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import type { NodeReport } from '@gardener-inplace/state-machine';
+import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { grouped } from './summarize.js';
 

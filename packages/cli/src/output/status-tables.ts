@@ -1,4 +1,4 @@
-import type { NodeReport } from '@gardener-inplace/state-machine';
+import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';

@@ -1,4 +1,4 @@
-import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
+import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { ConfiguredVersions } from '../pools/find-pool.js';
 import type { ReportedPool } from '../pools/pool.js';
 

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '@gardener-inplace/declared-features';
-import { checkDrain, type DrainRisk, type NodeObjects, type PoolPolicy } from '@gardener-inplace/state-machine';
+import { checkDrain, type DrainRisk, type NodeObjects, type PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { newestKubelet } from '../features/groups.js';
 import type { Block } from '../output/block.js';

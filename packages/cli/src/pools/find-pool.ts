@@ -1,16 +1,11 @@
 import type { InPlacePool, Pod } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
-import {
-  assignmentOf,
-  conductorLease,
-  type ConductorSnapshot,
-  decodeNode,
-  planOrphanedNodes,
-  type Leader,
-  type PodQuestion,
-  type PoolObjects,
-  type PoolPolicy,
-} from '@gardener-inplace/state-machine';
+import { decodeNode, type Leader } from '@gardener-inplace/node-state';
+import { assignmentOf } from '@gardener-inplace/node-state/agent';
+import type { ConductorSnapshot, PoolObjects, PoolPolicy } from '@gardener-inplace/rollout';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
+import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
+import type { PodQuestion } from '@gardener-inplace/rollout/reading';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';

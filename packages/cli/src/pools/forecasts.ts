@@ -1,4 +1,4 @@
-import type { DrainRisk, ForecastPoolOptions, PoolForecast, PoolPolicy, RolloutAssumptions } from '@gardener-inplace/state-machine';
+import type { DrainRisk, ForecastPoolOptions, PoolForecast, PoolPolicy, RolloutAssumptions } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { warnOfIgnoredKeys } from '../files/read-policy.js';
 import { advisedForecast } from '../output/advice.js';

@@ -1,7 +1,7 @@
 import { type InPlacePool, marks, type Node, parseVersion, type Pod } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { preflight } from '@gardener-inplace/declared-features';
-import { assignmentOf, poolView } from '@gardener-inplace/state-machine';
+import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
 
 /** Whether an agent that obeys InPlacePools has reported on the node. That shows even where the pools cannot be read. */
 export const obeysInPlacePools = (node: Node): boolean =>

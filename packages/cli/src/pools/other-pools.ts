@@ -1,5 +1,6 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import { type Leader, poolNameOf } from '@gardener-inplace/state-machine';
+import type { Leader } from '@gardener-inplace/node-state';
+import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { LoadedPools } from './find-pool.js';
 
 /** A pool with another strategy than `InPlaceUpdate`, which only machine-controller-manager looks after. */

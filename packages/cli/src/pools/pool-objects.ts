@@ -1,6 +1,6 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { listed } from '@gardener-inplace/api/helpers';
-import type { Leader } from '@gardener-inplace/state-machine';
+import type { Leader } from '@gardener-inplace/node-state';
 import type { Call } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { writeLine } from '../output/sanitize.js';

@@ -1,20 +1,18 @@
 // What the commands know of a pool. Each file in kinds/ implements it for one kind, and only the loading asks which.
 import type { Node, ObjectMeta, Result } from '@gardener-inplace/api';
+import type { Leader, NodeMarks, Phase } from '@gardener-inplace/node-state';
 import type {
   ConductorSnapshot,
   Decision,
   ForecastPoolOptions,
-  Leader,
-  NodeMarks,
   NodeReport,
-  Phase,
   PoolForecast,
   PoolPolicy,
   PoolReport,
   SetAside,
   Timeline,
   Write,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 

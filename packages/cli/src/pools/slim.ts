@@ -1,6 +1,6 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { registryFor, requiredForScheduling } from '@gardener-inplace/declared-features';
-import { createPodReader } from '@gardener-inplace/state-machine';
+import { createPodReader } from '@gardener-inplace/rollout/reading';
 
 // A large cluster fits into memory only if each object is trimmed as it arrives.
 

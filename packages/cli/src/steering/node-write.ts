@@ -1,6 +1,6 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import type { NodePatch } from '@gardener-inplace/state-machine';
+import type { NodePatch } from '@gardener-inplace/node-state/marks';
 import type { Cluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import { indexMembers, narrowPools } from '../pools/find-pool.js';

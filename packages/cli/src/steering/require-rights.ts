@@ -1,6 +1,6 @@
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { requireAccess } from '@gardener-inplace/kube-runtime';
-import type { NodePatch } from '@gardener-inplace/state-machine';
+import type { NodePatch } from '@gardener-inplace/node-state/marks';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Pause } from '../pools/pool.js';
 

@@ -1,5 +1,6 @@
 import { marks as keys, type Node } from '@gardener-inplace/api';
-import { encodeEffects, type NodeMarks, type NodePatch, transitionFor } from '@gardener-inplace/state-machine';
+import { type NodeMarks, transitionFor } from '@gardener-inplace/node-state';
+import { encodeEffects, type NodePatch } from '@gardener-inplace/node-state/marks';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 

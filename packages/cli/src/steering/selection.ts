@@ -1,5 +1,6 @@
 import { marks } from '@gardener-inplace/api';
-import { encodeEffects, holdOf, type NodePatch } from '@gardener-inplace/state-machine';
+import { encodeEffects, type NodePatch } from '@gardener-inplace/node-state/marks';
+import { holdOf } from '@gardener-inplace/rollout';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 

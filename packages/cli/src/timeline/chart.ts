@@ -1,5 +1,5 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
-import type { Timeline } from '@gardener-inplace/state-machine';
+import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
 import type { Scale } from './scale.js';
 

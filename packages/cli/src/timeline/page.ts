@@ -1,5 +1,5 @@
 import { listed } from '@gardener-inplace/api/helpers';
-import type { Timeline } from '@gardener-inplace/state-machine';
+import type { Timeline } from '@gardener-inplace/rollout';
 import { htmlText } from '../output/html.js';
 import { grouped } from '../output/summarize.js';
 import { changeText, versionPhrases } from '../output/versions.js';

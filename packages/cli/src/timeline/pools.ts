@@ -1,4 +1,5 @@
-import { decodeNode, type PoolPolicy, type Timeline } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import type { PoolPolicy, Timeline } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import type { Block } from '../output/block.js';
 import { blocksHtml } from '../output/html.js';

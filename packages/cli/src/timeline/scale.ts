@@ -1,4 +1,4 @@
-import type { Timeline } from '@gardener-inplace/state-machine';
+import type { Timeline } from '@gardener-inplace/rollout';
 
 /** Maps the times of one pool to the width of its chart. */
 export interface Scale {

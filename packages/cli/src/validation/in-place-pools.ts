@@ -1,5 +1,6 @@
 import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
-import { checkPolicy, policyWarnings } from '@gardener-inplace/state-machine';
+import { checkPolicy } from '@gardener-inplace/rollout';
+import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import { type FieldError, reviewInPlacePool } from '@gardener-inplace/validation';
 import type { FileObject } from '../files/read-objects.js';
 import { deletionWarnings } from '../files/read-policy.js';

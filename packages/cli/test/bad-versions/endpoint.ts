@@ -2,7 +2,7 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resources } from '@gardener-inplace/api';
 import { type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { jest } from '@jest/globals';
 import type { Judge } from './judge.js';
 import type { Pool } from './pool.js';

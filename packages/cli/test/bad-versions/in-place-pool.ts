@@ -1,8 +1,9 @@
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { HostFacts } from '@gardener-inplace/simulation';
-import { assignmentOf, hostReportOf, type PoolPolicy } from '@gardener-inplace/state-machine';
 import { newImage } from './story.js';
 
 export const plainLabels = { pool: 'gpu' };

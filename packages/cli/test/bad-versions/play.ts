@@ -1,6 +1,6 @@
 import { type InPlacePool, type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/state-machine';
+import { explain, nodePools, type PoolPolicy, poolSnapshots, setAsideWrite } from '@gardener-inplace/rollout';
 import { startEndpoint } from './endpoint.js';
 import { inPlacePool, plainLabels, verdictOf } from './in-place-pool.js';
 import { createJudge, type Judge } from './judge.js';

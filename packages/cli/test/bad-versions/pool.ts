@@ -1,7 +1,7 @@
 import { type InPlacePool, marks, type Node, type Pod, resources, type ResourceType } from '@gardener-inplace/api';
 import { type Clock, createKubeClient, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import * as simulation from '@gardener-inplace/simulation';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { inPlacePool, plainLabels, reportHost } from './in-place-pool.js';
 import { createNoise, type Noises, workload } from './noise.js';

@@ -15,14 +15,14 @@ import {
 import {
   type Call,
   type CallAnswer,
-  conductorLease,
   type ConductorPlan,
   type Heartbeats,
   observeLeases,
   planConductor,
   type PoolPolicy,
   type Write,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Endpoint } from './endpoint.js';
 import { ahead, namespace, type Pool, poolName } from './pool.js';
 import { minute } from './story.js';

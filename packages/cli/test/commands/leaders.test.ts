@@ -1,5 +1,5 @@
 import { type Node, resources } from '@gardener-inplace/api';
-import { decodeNode } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { namespace, poolFixture } from '../landscape/pools.js';

@@ -1,5 +1,5 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { planInPlacePool } from '@gardener-inplace/state-machine';
+import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { afterEach, expect, it } from '@jest/globals';
 import { candidate, gpuNode } from '../conductor/shoot-cluster.js';
 import type { Landscape } from '../landscape/landscape.js';

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { marks, resources } from '@gardener-inplace/api';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { runCommand } from '../run-command.js';
 import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';

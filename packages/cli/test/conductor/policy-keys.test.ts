@@ -1,4 +1,4 @@
-import { policySchema } from '@gardener-inplace/state-machine';
+import { policySchema } from '@gardener-inplace/rollout/policy';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { flags, policyFlags } from '../../src/command-line/flags.js';
 import { runCommand } from '../run-command.js';

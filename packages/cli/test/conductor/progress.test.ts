@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import { planConductor } from '@gardener-inplace/state-machine';
+import { planConductor } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
 import { progressView } from '../../src/conductor/progress.js';
 import { lines } from '../run-command.js';

@@ -1,5 +1,5 @@
 import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
-import { templateHashOf } from '@gardener-inplace/state-machine';
+import { templateHashOf } from '@gardener-inplace/rollout/machines';
 
 const apiVersion = 'machine.sapcloud.io/v1alpha1' as const;
 

@@ -1,4 +1,4 @@
-import type { Blocker, BlockerAction, NodeReport, PoolWarning } from '@gardener-inplace/state-machine';
+import type { Blocker, BlockerAction, NodeReport, PoolWarning } from '@gardener-inplace/rollout';
 import { describe, expect, it } from '@jest/globals';
 import { advisedReport, detailOf, sharedSentenceOf } from '../../src/output/advice.js';
 

@@ -1,5 +1,5 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { conductorLease } from '@gardener-inplace/state-machine';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { describe, expect, it } from '@jest/globals';
 import { changeText } from '../../src/output/versions.js';
 import { gpuNode } from '../conductor/shoot-cluster.js';

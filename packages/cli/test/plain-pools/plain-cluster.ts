@@ -1,5 +1,5 @@
 import { type InPlacePool, type InPlacePoolSpec, marks, type Node, resources } from '@gardener-inplace/api';
-import { assignmentOf, type HostReport } from '@gardener-inplace/state-machine';
+import { assignmentOf, type HostReport } from '@gardener-inplace/node-state/agent';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import type { PoolFixture } from '../landscape/pools.js';
 

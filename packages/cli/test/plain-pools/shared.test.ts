@@ -1,5 +1,5 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { hostReportOf, poolView } from '@gardener-inplace/state-machine';
+import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import { afterEach, expect, it } from '@jest/globals';
 import type { Landscape } from '../landscape/landscape.js';
 import { failedNode, plainNode, plainPool, startPlainCluster } from './plain-cluster.js';

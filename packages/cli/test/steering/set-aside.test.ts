@@ -1,5 +1,5 @@
 import { resources } from '@gardener-inplace/api';
-import { conductorLease } from '@gardener-inplace/state-machine';
+import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';

@@ -2,7 +2,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import type { Call } from '@gardener-inplace/state-machine';
+import type { Call } from '@gardener-inplace/rollout';
 import { CallFailure, codeOf } from './failure.js';
 
 /** What a Secret or a directory adds to a request. */

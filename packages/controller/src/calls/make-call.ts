@@ -1,6 +1,6 @@
 import { durationText, unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
-import type { CallAnswer } from '@gardener-inplace/state-machine';
+import type { CallAnswer } from '@gardener-inplace/rollout';
 import { runCommand } from './command.js';
 import { readCredentials } from './credentials.js';
 import { CallFailure, codeOf } from './failure.js';

@@ -1,7 +1,8 @@
 import { nearMisses } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
-import { policySchema, type PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
+import { policySchema } from '@gardener-inplace/rollout/policy';
 
 type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 

@@ -1,5 +1,5 @@
 import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
-import type { Call, CallAnswer } from '@gardener-inplace/state-machine';
+import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import { type Caller, makeCall } from './make-call.js';
 import { createNotifier } from './notifications.js';
 import { type Answers, type CallRunner, createCallRunner, type RunnerOptions } from './runner.js';

@@ -1,6 +1,6 @@
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Timer } from '@gardener-inplace/kube-runtime';
-import type { Call, CallAnswer } from '@gardener-inplace/state-machine';
+import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import type { CallResult } from './make-call.js';
 import { requestKeyOf } from './variables.js';
 

@@ -1,7 +1,7 @@
 // What a check or hook learns, and how each value reaches it as text.
 import { isRecord } from '@gardener-inplace/api';
 import { mayBeCode, replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
-import type { Call } from '@gardener-inplace/state-machine';
+import type { Call } from '@gardener-inplace/rollout';
 import { CallFailure } from './failure.js';
 
 /** A call with the name of its pool. */

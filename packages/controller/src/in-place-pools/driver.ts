@@ -1,17 +1,13 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { findCondition, isControlPlaneNode, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime';
-import {
-  type CheckedObject,
-  evictedWorkloads,
-  type InPlacePoolSnapshot,
-  planInPlacePool,
-  planOrphanedNodes,
-  type PoolStatus,
-} from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import type { PoolStatus } from '@gardener-inplace/rollout';
+import { type InPlacePoolSnapshot, planInPlacePool, planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
+import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { reviewInPlacePool } from '@gardener-inplace/validation';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
-import { type Driver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
+import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
 import type { Loop } from '../loop/loop.js';
 import { workloadsAround } from '../loop/workloads.js';
@@ -44,7 +40,7 @@ function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
 }
 
 /** Drives the InPlacePools of a cluster, with `planInPlacePool`. */
-export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>, namespace: string): Driver {
+export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>, namespace: string): LoopDriver {
   const { target, caches, clock } = loop;
   const status = createStatusWriter(clock, cache);
   const rolling = (): readonly string[] => cache.list().flatMap((pool) => (isComplete(pool) ? [] : nameOf(pool)));

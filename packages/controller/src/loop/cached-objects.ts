@@ -1,6 +1,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { registryFor, requiredForScheduling, type Requirement } from '@gardener-inplace/declared-features';
-import { type CheckedObject, createPodReader, readObject } from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import { createPodReader, readObject } from '@gardener-inplace/rollout/reading';
 
 /** Turns a pod from the API server into what the cache stores. */
 export type PodReader = (pod: Pod) => CheckedObject<Pod>;

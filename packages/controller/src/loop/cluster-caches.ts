@@ -1,8 +1,10 @@
 import { marks, type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
 import { createInformer, type Informer, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { type CheckedObject, decodeNode, hasRelevantChange, holdsSlot, readObject } from '@gardener-inplace/state-machine';
+import { type CheckedObject, decodeNode, holdsSlot } from '@gardener-inplace/node-state';
+import { hasRelevantChange } from '@gardener-inplace/rollout';
+import { readObject } from '@gardener-inplace/rollout/reading';
 import { hasPodChanged, type PodReader, readNode } from './cached-objects.js';
-import type { Driver } from './driver.js';
+import type { LoopDriver } from './driver.js';
 import { createOptionalCaches, type OptionalOptions } from './optional-caches.js';
 
 /** What every driver reads, checked once on arrival. Nothing is decided before all of it has synced. */
@@ -92,7 +94,7 @@ export function follow<T extends KubeObject>(cache: Informer<T>, enqueue: Enqueu
   });
 }
 
-export function followCluster({ nodes, pods, budgets, slices }: ClusterCaches, driver: Driver, enqueue: Enqueue): void {
+export function followCluster({ nodes, pods, budgets, slices }: ClusterCaches, driver: LoopDriver, enqueue: Enqueue): void {
   follow(nodes, enqueue, { poolsOf: (node) => driver.poolsOfNode(node), matters: hasRelevantChange });
   // A drain goes on as soon as a pod has left.
   const delayOf = (pod: CheckedObject<Pod>): number => (nodes.get(nodeNameOf(pod))?.value?.spec?.unschedulable ? 0 : gatherMilliseconds);

@@ -1,20 +1,14 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import type { KubeObject, readReplicas } from '@gardener-inplace/kube-runtime';
-import type {
-  awaitedWorkloads,
-  Call,
-  CheckedObject,
-  Decision,
-  EvictionAnswer,
-  Heartbeats,
-  PoolStatus,
-} from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import type { Call, Decision, EvictionAnswer, Heartbeats, PoolStatus } from '@gardener-inplace/rollout';
+import type { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { Answers } from '../calls/runner.js';
 import type { LiveRead } from './live-nodes.js';
 import type { Refusal } from './perform.js';
 
 /** What one kind of pool adds to the loop: which objects belong to a pool, and how it is planned. */
-export interface Driver {
+export interface LoopDriver {
   /** The pools that a change of a node may affect. */
   poolsOfNode(node: CheckedObject<Node>): readonly string[];
   /** The pools that a change of a pod may affect. It is called for every pod in the cluster, so it must be cheap. */

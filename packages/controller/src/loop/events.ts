@@ -1,7 +1,7 @@
 // The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events may be lost; `explain`
 // does not depend on them.
 import type { EventRecorder, KubeObject } from '@gardener-inplace/kube-runtime';
-import type { Call, DecisionKind, PoolStatus } from '@gardener-inplace/state-machine';
+import type { Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { PoolView, Step } from './driver.js';
 

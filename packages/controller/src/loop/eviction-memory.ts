@@ -1,5 +1,6 @@
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
-import { type EvictionAnswer, evictionIntervalMilliseconds } from '@gardener-inplace/state-machine';
+import type { EvictionAnswer } from '@gardener-inplace/rollout';
+import { evictionIntervalMilliseconds } from '@gardener-inplace/rollout/drain';
 
 /** The API server's answers to recent evictions. It is kept in memory only and is safe to lose. */
 export interface EvictionMemory {

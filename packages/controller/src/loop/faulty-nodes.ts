@@ -1,7 +1,7 @@
 // Finds nodes that cannot be written to, so that one of them does not stop its pool.
 import { resources } from '@gardener-inplace/api';
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
-import type { Decision, Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/rollout';
 import type { Refusal } from './perform.js';
 
 /** One or two conflicts are routine: kubelets write too. */

@@ -1,7 +1,8 @@
 // The Leases of the kubelets. They are listed while a pool has work: a watch of 5,000 would deliver 500 events a second.
 import { marks, resources } from '@gardener-inplace/api';
 import { type Clock, type KubeClient, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
-import { decodeNode, type Heartbeats, observeLeases } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { type Heartbeats, observeLeases } from '@gardener-inplace/rollout';
 import { type ClusterCaches, isTaken } from './cluster-caches.js';
 import type { Work } from './driver.js';
 import { isRefusal, type OnRefused } from './optional-caches.js';

@@ -17,7 +17,7 @@ import {
 import { createPoolCalls, type PoolCallOptions } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
 import { type ClusterCaches, createClusterCaches, createWatchCheck, type Enqueue, followCluster } from './cluster-caches.js';
-import type { Driver } from './driver.js';
+import type { LoopDriver } from './driver.js';
 import { createPoolEvents } from './events.js';
 import { createEvictionMemory } from './eviction-memory.js';
 import { createHeartbeatReader } from './heartbeats.js';
@@ -65,7 +65,7 @@ export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   /** Adds a cache of the driver's own, before `run`. The loop starts it, waits for it, and tracks writes to this resource in it. */
   addCache<T extends KubeObject>(name: string, plural: string, cache: Informer<T>): Informer<T>;
   /** Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts them. Both abort calls. */
-  run(driver: Driver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void>;
+  run(driver: LoopDriver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void>;
 }
 
 /** A rollout continues soon after an outage, however long that was. */
@@ -82,7 +82,7 @@ export function createLoop(options: LoopOptions): Loop {
     changed.add(pool);
     queue.addAfter(pool, Math.max(milliseconds, settleMilliseconds));
   };
-  let running: Driver | undefined;
+  let running: LoopDriver | undefined;
 
   function onWatchFailure(error: unknown): void {
     // Broken watches are routine and are resumed. A failure before the first list blocks all work, so it deserves a warning.
@@ -113,7 +113,7 @@ export function createLoop(options: LoopOptions): Loop {
     count: (...answer) => poolMetrics?.countCall(...answer),
   });
 
-  async function run(driver: Driver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
+  async function run(driver: LoopDriver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void> {
     running = driver;
     followCluster(caches, driver, enqueue);
     for (const [name, informer] of Object.entries(informers)) metrics?.informer(name, informer);

@@ -1,6 +1,7 @@
 import { type Condition, type Pod, resources } from '@gardener-inplace/api';
 import { evictPod, isKubeError, type KubeClient, type KubeError, type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
-import { type Decision, podsToDrain, type Write } from '@gardener-inplace/state-machine';
+import type { Decision, Write } from '@gardener-inplace/rollout';
+import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import type { EvictionMemory } from './eviction-memory.js';
 import { find } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';

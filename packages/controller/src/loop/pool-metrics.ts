@@ -1,5 +1,6 @@
 import type { Metrics } from '@gardener-inplace/kube-runtime';
-import { type Call, type DecisionKind, phases, type PoolStatus } from '@gardener-inplace/state-machine';
+import { phases } from '@gardener-inplace/node-state';
+import type { Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
 
 /** The metrics of rollouts. They are the same for every kind of pool. */
 export interface PoolMetrics {

@@ -7,11 +7,12 @@ import {
   type ReconcileContext,
   type ReconcileResult,
 } from '@gardener-inplace/kube-runtime';
-import { awaitedWorkloads, type DecisionKind, type Write } from '@gardener-inplace/state-machine';
+import type { DecisionKind, Write } from '@gardener-inplace/rollout';
+import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { PoolCalls } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
 import type { Enqueue } from './cluster-caches.js';
-import type { Driver, Facts, Pass, Plan, Step, Work } from './driver.js';
+import type { LoopDriver, Facts, Pass, Plan, Step, Work } from './driver.js';
 import type { PoolEvents } from './events.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { createFaultyNodes, nodeOf } from './faulty-nodes.js';
@@ -68,7 +69,7 @@ function partsOf({ isRecord, kind, writes }: Step): readonly [readonly Write[], 
  */
 export function createReconciler(
   pool: string,
-  driver: Driver,
+  driver: LoopDriver,
   around: Surroundings,
 ): (context: ReconcileContext) => Promise<ReconcileResult> {
   const { target, calls, clock, log, metrics, events } = around;

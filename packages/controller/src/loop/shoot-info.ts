@@ -1,6 +1,6 @@
 import { resources } from '@gardener-inplace/api';
 import { type Clock, isKubeError, type KubeClient, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
-import type { PoolSnapshot } from '@gardener-inplace/state-machine';
+import type { PoolSnapshot } from '@gardener-inplace/rollout';
 import { find } from './live-nodes.js';
 
 export type ShootInfo = PoolSnapshot['shootInfo'];

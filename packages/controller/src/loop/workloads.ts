@@ -2,7 +2,8 @@
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import type { CheckedObject, NodeObjects } from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import type { NodeObjects } from '@gardener-inplace/rollout';
 import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
 import { slicesOn } from './optional-caches.js';
 

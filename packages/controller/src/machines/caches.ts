@@ -7,7 +7,9 @@ import {
   type KubeObject,
   type Resource,
 } from '@gardener-inplace/kube-runtime';
-import { type CheckedObject, poolNameOf, readObject } from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import { poolNameOf } from '@gardener-inplace/rollout/machines';
+import { readObject } from '@gardener-inplace/rollout/reading';
 import type { ClusterCaches } from '../loop/cluster-caches.js';
 import type { Loop } from '../loop/loop.js';
 

@@ -10,7 +10,7 @@ import {
   sleep,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import type { Decision, PoolPolicy } from '@gardener-inplace/state-machine';
+import type { Decision, PoolPolicy } from '@gardener-inplace/rollout';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';

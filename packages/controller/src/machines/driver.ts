@@ -1,23 +1,18 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
+import { type Decision, planPool, type PoolPolicy, type PoolSnapshot, type PoolStatus, requeueAfter } from '@gardener-inplace/rollout';
 import {
   agentSecretOf,
   type CheckedSnapshot,
-  type Decision,
   dueCalls,
   needsChecksum,
-  planPool,
-  type PoolPolicy,
   poolRecordOf,
-  type PoolSnapshot,
-  type PoolStatus,
   readSnapshot,
-  requeueAfter,
   statusOfPool,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout/machines';
 import { nodeNameOf } from '../loop/cluster-caches.js';
-import { type Driver, nothingToDo, type Pass, type Plan, type PoolView, poolIsGone, type Step } from '../loop/driver.js';
+import { type LoopDriver, nothingToDo, type Pass, type Plan, type PoolView, poolIsGone, type Step } from '../loop/driver.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
@@ -51,7 +46,7 @@ interface PoolPass extends Pass {
 const turnMilliseconds = 200;
 
 /** Drives the pools that have MachineDeployments, with `planPool`. */
-export function createMachineDriver(loop: Loop, options: MachineOptions): Driver {
+export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDriver {
   const { target, log, clock } = loop;
   const { caches, kubernetesVersion } = options;
   const readShootInfo = createShootInfoReader(target, log, clock);

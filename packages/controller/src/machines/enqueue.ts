@@ -1,5 +1,5 @@
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import type { CheckedObject } from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
 import { type Enqueue, follow, poolNamesOf } from '../loop/cluster-caches.js';
 import { type Caches, hasController, index, orphanedSetsKey } from './caches.js';
 import { isOrphaned, isOrphanedSet } from './snapshot.js';

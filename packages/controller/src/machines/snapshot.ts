@@ -2,17 +2,10 @@ import { type Machine, type MachineDeployment, type MachineSet, marks, type Pod 
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { strandedPods } from '@gardener-inplace/declared-features';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
-import {
-  type CheckedObject,
-  type CheckedSnapshot,
-  type SnapshotInput,
-  type EvictionAnswer,
-  isAwayForUpdate,
-  podsToDrain,
-  poolRecordOf,
-  poolSnapshots,
-  recordedNodes,
-} from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import { type EvictionAnswer, poolSnapshots } from '@gardener-inplace/rollout';
+import { podsToDrain } from '@gardener-inplace/rollout/drain';
+import { type CheckedSnapshot, type SnapshotInput, isAwayForUpdate, poolRecordOf, recordedNodes } from '@gardener-inplace/rollout/machines';
 import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { slicesOn, volumesOn } from '../loop/optional-caches.js';
 import { belongsTo, unplacedPods, workloadsOf } from '../loop/workloads.js';

@@ -1,5 +1,5 @@
 import { type Clock, systemClock } from '@gardener-inplace/kube-runtime';
-import type { Decision } from '@gardener-inplace/state-machine';
+import type { Decision } from '@gardener-inplace/rollout';
 
 /** Batches status changes of a set or deployment into one write. */
 export interface StatusPace {

@@ -3,20 +3,18 @@ import type { Check, Clock, EventRecorder, KubeClient, KubeObject, Metrics } fro
 import {
   type Call,
   type CallAnswer,
-  conductorLease,
   type ConductorPlan,
   type ConductorSnapshot,
   type ConductorWrite,
   type DecisionKind,
-  evictedWorkloads,
   type NodeObjects,
   planConductor,
   type PoolPolicy,
   type PoolStatus,
-  readConductorRecord,
-  runningPolicyWrites,
   type Write,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
+import { conductorLease, readConductorRecord, runningPolicyWrites } from '@gardener-inplace/rollout/conductor';
+import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { Step } from '../loop/driver.js';
 import type { NodePoolKind } from './driver.js';

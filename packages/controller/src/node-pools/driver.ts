@@ -1,8 +1,8 @@
 // The driver for one pool that is known by the labels of its nodes and keeps its record in a Lease.
 import { type Node, resources } from '@gardener-inplace/api';
 import { systemClock } from '@gardener-inplace/kube-runtime';
-import type { ConductorPlan } from '@gardener-inplace/state-machine';
-import { type Driver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
+import type { ConductorPlan } from '@gardener-inplace/rollout';
+import { type LoopDriver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
@@ -35,7 +35,7 @@ interface Planned<P, S> extends Pick<PoolView, 'stored' | 'isReleasedByOthers'> 
   readonly requeueAt: number;
 }
 
-interface Hooks<P, S> extends Required<Pick<Driver, 'onStep' | 'onFailure'>> {
+interface Hooks<P, S> extends Required<Pick<LoopDriver, 'onStep' | 'onFailure'>> {
   readonly isFinal: (plan: P) => boolean;
   /** Nothing is stored, so no check or hook is called. */
   readonly isDryRun: boolean;
@@ -54,7 +54,7 @@ const resyncMilliseconds = 30_000;
 /** Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs while a laptop sleeps. */
 const gapMilliseconds = 45_000;
 
-export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind: NodePoolKind<P, S>, hooks: Hooks<P, S>): Driver {
+export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind: NodePoolKind<P, S>, hooks: Hooks<P, S>): LoopDriver {
   const { target, clock } = loop;
   const { pool, lease } = kind;
   const { isFinal } = hooks;
@@ -126,7 +126,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
     };
   }
 
-  const onFailure: Driver['onFailure'] = (error, source) => {
+  const onFailure: LoopDriver['onFailure'] = (error, source) => {
     if (source === 'reconcile') loop.enqueue(pool, pollMilliseconds);
     hooks.onFailure(error, source);
   };

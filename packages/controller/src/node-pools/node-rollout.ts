@@ -3,16 +3,16 @@ import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeClient, type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   type Blocker,
-  describeNodesLease,
-  evictedWorkloads,
   type Gate,
   type NodesPlan,
   type NodesSnapshot,
   planNodes,
   type PoolPolicy,
-  resolvePolicy,
   type Write,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
+import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
+import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { Step } from '../loop/driver.js';
 import { isOver } from '../loop/events.js';

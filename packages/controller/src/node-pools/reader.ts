@@ -1,10 +1,11 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { controllerOf, controlPlaneLabels, isControlPlaneNode, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeObject, listAll } from '@gardener-inplace/kube-runtime';
-import type { CheckedObject, NodeObjects, NodesSnapshot, PoolPolicy } from '@gardener-inplace/state-machine';
+import type { CheckedObject } from '@gardener-inplace/node-state';
+import type { NodeObjects, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';
 import { readNode } from '../loop/cached-objects.js';
 import { type ClusterCaches, isTaken, nodeNameOf, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
-import type { Driver } from '../loop/driver.js';
+import type { LoopDriver } from '../loop/driver.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
@@ -34,7 +35,7 @@ interface Polled {
 export type NodePoolObjects = Required<NodeObjects> & Pick<NodesSnapshot, 'resourceSlices'> & Polled;
 
 /** Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the cluster. */
-export interface NodePoolReader extends Pick<Driver, 'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'> {
+export interface NodePoolReader extends Pick<LoopDriver, 'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'> {
   /** Begins a pass. */
   poll(signal: AbortSignal): Promise<Polled>;
   /** Adds the rest from the caches. */

@@ -9,7 +9,7 @@ import {
   StartError,
   systemClock,
 } from '@gardener-inplace/kube-runtime';
-import type { NodeObjects } from '@gardener-inplace/state-machine';
+import type { NodeObjects } from '@gardener-inplace/rollout';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
 import type { Step } from '../loop/driver.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';

@@ -1,15 +1,8 @@
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, listAll, missingAccess, systemClock } from '@gardener-inplace/kube-runtime';
-import {
-  conductorLease,
-  type ConductorPlan,
-  type ConductorSnapshot,
-  type ConductorWrite,
-  type EvictionAnswer,
-  readConductorRecord,
-  withdrawalWrites,
-} from '@gardener-inplace/state-machine';
+import type { ConductorPlan, ConductorSnapshot, ConductorWrite, EvictionAnswer } from '@gardener-inplace/rollout';
+import { conductorLease, readConductorRecord, withdrawalWrites } from '@gardener-inplace/rollout/conductor';
 import { noEvictions } from '../loop/eviction-memory.js';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';

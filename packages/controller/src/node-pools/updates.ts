@@ -2,7 +2,9 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
-import { type Attempt, attemptPatch, claimId, decodeNode, readiness, resultPatch } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { type Attempt, attemptPatch, readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { claimId } from '@gardener-inplace/node-state/marks';
 import { find } from '../loop/live-nodes.js';
 import { type Carried, createSignsOfLife } from './signs-of-life.js';
 

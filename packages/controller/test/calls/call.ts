@@ -1,5 +1,5 @@
 import { type KubeClient, KubeError } from '@gardener-inplace/kube-runtime';
-import type { Call } from '@gardener-inplace/state-machine';
+import type { Call } from '@gardener-inplace/rollout';
 import type { PoolCall } from '../../src/calls/variables.js';
 
 export const checkOf = (action: Omit<Call['action'], 'name'>, more: Partial<PoolCall> = {}): PoolCall => ({

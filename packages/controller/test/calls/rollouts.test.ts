@@ -1,6 +1,6 @@
 import { resources } from '@gardener-inplace/api';
 import { createMetrics, type Occurrence, silentLogger } from '@gardener-inplace/kube-runtime';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { controllerManifests, parseControllerConfig, runConductor, runNodeRollout, runPoolController } from '../../src/index.js';

@@ -1,5 +1,5 @@
 import { createManualClock } from '@gardener-inplace/kube-runtime';
-import type { Call } from '@gardener-inplace/state-machine';
+import type { Call } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
 import { createCallRunner } from '../../src/calls/runner.js';
 import { checkOf } from './call.js';

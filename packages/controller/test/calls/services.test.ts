@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
-import { checkPolicy } from '@gardener-inplace/state-machine';
+import { checkPolicy } from '@gardener-inplace/rollout';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { makeCall } from '../../src/calls/make-call.js';
 import type { PoolCall } from '../../src/calls/variables.js';

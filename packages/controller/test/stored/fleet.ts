@@ -8,6 +8,7 @@ import {
   resources,
 } from '@gardener-inplace/api';
 import { createKubeClient, type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import {
   createVirtualTime,
   memoryHost,
@@ -18,7 +19,6 @@ import {
   startScheduler,
   startWorkloads,
 } from '@gardener-inplace/simulation';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { runPoolController } from '../../src/index.js';
 import { noticing } from '../virtual-pool.js';

@@ -1,5 +1,7 @@
 import { type Machine, type MachineDeployment, type MachineSet, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
-import { planPool, type PoolSnapshot, readiness, rehearse, type Rehearsal, resultPatch } from '@gardener-inplace/state-machine';
+import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { planPool, type PoolSnapshot } from '@gardener-inplace/rollout';
+import { rehearse, type Rehearsal } from '@gardener-inplace/rollout/machines';
 import { systemOf } from './fleet.js';
 import { helpFrom, isWaitingForPerson, type Scenario, soakMinutes, wantedClasses } from './scenarios.js';
 import type { StoredState } from './stored-states.js';

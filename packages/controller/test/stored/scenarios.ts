@@ -1,5 +1,5 @@
 import { type Machine, type MachineDeployment, marks, type Node, resources } from '@gardener-inplace/api';
-import type { PoolPolicy } from '@gardener-inplace/state-machine';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { type Fleet, namespace } from './fleet.js';
 
 export interface Scenario {

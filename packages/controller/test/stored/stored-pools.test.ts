@@ -2,16 +2,10 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { findCondition, mergePatch, nameOf } from '@gardener-inplace/api/helpers';
 import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
+import { decodeNode, type NodeEvent, transitionNode } from '@gardener-inplace/node-state';
+import { assignmentOf, hostReportOf, stagingOf } from '@gardener-inplace/node-state/agent';
+import { claimId } from '@gardener-inplace/node-state/marks';
 import { createVirtualTime } from '@gardener-inplace/simulation';
-import {
-  assignmentOf,
-  claimId,
-  decodeNode,
-  hostReportOf,
-  type NodeEvent,
-  stagingOf,
-  transitionNode,
-} from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { runInPlacePools, sendWrites } from '../../src/index.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
-import { decodeNode } from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { parse } from 'yaml';
 import { type Fleet, startFleet, systemOf } from './fleet.js';

@@ -1,4 +1,4 @@
-import { readiness } from '@gardener-inplace/state-machine';
+import { readiness } from '@gardener-inplace/node-state/agent';
 import { monotonic } from '../monotonic.js';
 import { errorDetail } from '../problems/error-detail.js';
 import { done, failed, recordFailure, type Step, type StepContext, type StepOutcome } from '../steps/step.js';

@@ -1,12 +1,13 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { readiness, type Readiness, type StagingReport } from '@gardener-inplace/state-machine';
+import { readiness, type Readiness, type StagingReport } from '@gardener-inplace/node-state/agent';
+import { orderOf } from '@gardener-inplace/node-state/internal';
 import { scheduleChange } from '../decide/delay.js';
 import { decideNext, mustFinish, type Next } from '../decide/next.js';
 import { damagedState, writeJournal } from '../journal/journal-file.js';
 import type { Journal, Run } from '../journal/journal.js';
 import { readConfigFile, usable } from '../journal/last-applied.js';
 import { monotonic } from '../monotonic.js';
-import { orderOf, precondition } from '../orders.js';
+import { precondition } from '../notes.js';
 import { paths } from '../paths.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';

@@ -1,8 +1,9 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { readMarks, readiness, type Readiness } from '@gardener-inplace/state-machine';
+import { readiness, type Readiness } from '@gardener-inplace/node-state/agent';
+import { mayStart } from '@gardener-inplace/node-state/internal';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool';
 import type { Journal, Run } from '../journal/journal.js';
-import { mayStart } from '../orders.js';
 import { emptyPlan, type Plan, type PlanProblem } from '../plan/plan.js';
 
 /** What `decideNext` decides from: the journal, the desired config and the Node. */

@@ -1,7 +1,8 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { readiness, readMarks } from '@gardener-inplace/state-machine';
+import { type Order, readiness } from '@gardener-inplace/node-state/agent';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 import { noFlags } from '@gardener-inplace/worker-pool';
-import type { Failure, Journal, Order } from '../journal/journal.js';
+import type { Failure, Journal } from '../journal/journal.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import type { Plan } from '../plan/plan.js';
 

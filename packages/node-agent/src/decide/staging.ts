@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { durationMilliseconds, marks, type Node } from '@gardener-inplace/api';
-import { readiness, readMarks, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { readiness, stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 
 /** What is left to stage of a held-back config. Times are monotonic milliseconds. */
 export interface StagingFacts {

@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import { poolView } from '@gardener-inplace/state-machine';
+import { poolView } from '@gardener-inplace/node-state/agent';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { program } from '../adapters/kubeconfig-access.js';
 import { systemClock } from '../adapters/system-clock.js';

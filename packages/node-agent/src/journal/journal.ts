@@ -1,4 +1,4 @@
-import type { Attempt } from '@gardener-inplace/state-machine';
+import type { Order } from '@gardener-inplace/node-state/agent';
 import type { PodReference } from '../ports.js';
 import type { Plan, UnitCommand } from '../plan/plan.js';
 import type { StepName } from '../steps/step-name.js';
@@ -64,13 +64,6 @@ export interface UnitJob extends UnitCommand {
   readonly isSlow?: boolean;
   /** Why this attempt failed, or the one before. */
   readonly failure?: string;
-}
-
-/** The orchestrator's permission to update a drained node, and the attempt that answers it. */
-export interface Order {
-  readonly claim: string;
-  readonly vocabulary: 'gep' | 'shipped';
-  readonly attempt: Attempt;
 }
 
 /** What the journal keeps of the OS update command, so that an agent can continue after a crash or a reboot. */

@@ -1,5 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
-import type { HostReport } from '@gardener-inplace/state-machine';
+import type { HostReport } from '@gardener-inplace/node-state/agent';
 import type { CommandResult } from '../ports.js';
 import type { Timeouts } from '../settings.js';
 import type { Moment, PoolJournal } from './journal.js';

@@ -1,7 +1,7 @@
 import { type ConfigSchema, defineConfig } from '@gardener-inplace/kube-runtime';
-import type { HostReport } from '@gardener-inplace/state-machine';
+import type { HostReport, Order } from '@gardener-inplace/node-state/agent';
 import { object, parseJournal, writeJournal } from '../journal/journal-file.js';
-import { emptyJournal, type Journal, type Order } from '../journal/journal.js';
+import { emptyJournal, type Journal } from '../journal/journal.js';
 import { paths } from '../paths.js';
 import type { Ports } from '../ports.js';
 import { poolOf, type Work } from './work.js';

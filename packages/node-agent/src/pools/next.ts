@@ -1,7 +1,8 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { type HostReport, hostReportOf, poolView, readiness, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { type HostReport, hostReportOf, poolView, readiness, stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
+import { claimedAt, mayStart, orderOf } from '@gardener-inplace/node-state/internal';
 import { stagingBackoff } from '../decide/staging.js';
-import { claimedAt, mayStart, notesPatch, orderOf } from '../orders.js';
+import { notesPatch } from '../notes.js';
 import { type Duty, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';

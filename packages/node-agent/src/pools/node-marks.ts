@@ -1,6 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { claimId, type HostReport, hostReportOf, poolView, readMarks, type StagingReport } from '@gardener-inplace/state-machine';
-import { changedNotes, type Notes } from '../orders.js';
+import { type HostReport, hostReportOf, poolView, type StagingReport } from '@gardener-inplace/node-state/agent';
+import { changedNotes, type Notes } from '@gardener-inplace/node-state/internal';
+import { claimId, readMarks } from '@gardener-inplace/node-state/marks';
 import { agentLevel, hour, minute } from './work.js';
 
 /** What the Node is to show for one pool. */

@@ -1,5 +1,5 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
-import { assignmentOf } from '@gardener-inplace/state-machine';
+import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { currentNode } from '../duties/duty.js';
 import { exists, readText } from '../journal/files.js';
 import { monotonic } from '../monotonic.js';

@@ -1,7 +1,9 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { readiness, readMarks } from '@gardener-inplace/state-machine';
-import { dueAtEnd, endPatch, isStanding, precondition, recordPatch, showsAttempt, withNotes } from '../orders.js';
+import { readiness } from '@gardener-inplace/node-state/agent';
+import { dueAtEnd, endPatch, isStanding, recordPatch, showsAttempt } from '@gardener-inplace/node-state/internal';
+import { readMarks } from '@gardener-inplace/node-state/marks';
+import { precondition, withNotes } from '../notes.js';
 import type { CommandResult } from '../ports.js';
 import type { FailureCodeOf } from '../problems/failure-codes.js';
 import { defaultTimeouts } from '../settings.js';

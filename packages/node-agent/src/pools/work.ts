@@ -1,6 +1,8 @@
 import type { InPlacePool } from '@gardener-inplace/api';
 import { readDuration, replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
-import { checkPolicy, type HostReport, resolvePolicy } from '@gardener-inplace/state-machine';
+import type { HostReport } from '@gardener-inplace/node-state/agent';
+import { checkPolicy } from '@gardener-inplace/rollout';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { CommandRequest, CommandResult } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
 
@@ -19,7 +21,7 @@ export interface Work {
   readonly timeout: number;
 }
 
-/** Raise it when `workOf` starts to read another policy key, and give that key's row in state-machine the new level. */
+/** Raise it when `workOf` starts to read another policy key, and give that key's row in rollout the new level. */
 export const agentLevel = 4;
 
 export const poolOf = ({ revision }: Pick<Work, 'revision'>): string => revision.split(':')[1] ?? '';

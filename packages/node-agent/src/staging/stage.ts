@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { marks, type Node } from '@gardener-inplace/api';
-import { stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
 import type { Agent, StagingMemory } from '../agent/agent.js';
 import { type Observation, readDesired } from '../agent/observe.js';
 import type { Next } from '../decide/next.js';

@@ -1,4 +1,4 @@
-import { recordPatch } from '../orders.js';
+import { recordPatch } from '@gardener-inplace/node-state/internal';
 import { withoutHeldBack } from './node-patch.js';
 import { done, type Step } from './step.js';
 

@@ -1,5 +1,6 @@
 import { inPlaceSpecOf, marks } from '@gardener-inplace/api';
-import { endPatch, withNotes } from '../orders.js';
+import { endPatch } from '@gardener-inplace/node-state/internal';
+import { withNotes } from '../notes.js';
 import { untilHealthy } from './await-kubelet.js';
 import { untilNodeShows } from './await-node-status.js';
 import { withApplied } from './node-patch.js';

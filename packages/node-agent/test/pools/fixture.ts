@@ -1,6 +1,7 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
-import { assignmentOf, transitionNode } from '@gardener-inplace/state-machine';
+import { transitionNode } from '@gardener-inplace/node-state';
+import { assignmentOf } from '@gardener-inplace/node-state/agent';
 
 export const plain: Node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'node-1', labels: { role: 'worker' } } };
 

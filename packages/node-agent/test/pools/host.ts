@@ -1,5 +1,5 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { hostReportOf, readiness, stagingOf } from '@gardener-inplace/state-machine';
+import { hostReportOf, readiness, stagingOf } from '@gardener-inplace/node-state/agent';
 import { readPools } from '../../src/adapters/pool-list.js';
 import { createMemoryNode } from '../../src/memory/memory-node.js';
 import type { PoolPorts } from '../../src/pools/observe.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { type InPlacePool, marks } from '@gardener-inplace/api';
-import { readiness } from '@gardener-inplace/state-machine';
+import { readiness } from '@gardener-inplace/node-state/agent';
 import { paths } from '../../src/paths.js';
 import { annotated, drained, plain, pool } from './fixture.js';
 import { type Behaviour, createHost, type Host } from './host.js';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { type InPlacePool, marks } from '@gardener-inplace/api';
-import { hostReportOf, poolView, stagingOf } from '@gardener-inplace/state-machine';
+import { hostReportOf, poolView, stagingOf } from '@gardener-inplace/node-state/agent';
 import { annotated, pool, revisionOf } from './fixture.js';
 import { type Behaviour, createHost, type Host } from './host.js';
 

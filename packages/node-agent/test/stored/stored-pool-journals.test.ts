@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
-import { readiness, transitionNode } from '@gardener-inplace/state-machine';
+import { transitionNode } from '@gardener-inplace/node-state';
+import { readiness } from '@gardener-inplace/node-state/agent';
 import { paths } from '../../src/index.js';
 import { pool } from '../pools/fixture.js';
 import { createHost, type Host } from '../pools/host.js';

@@ -1,6 +1,6 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
-import { attemptPatch, readiness, resultPatch } from '@gardener-inplace/state-machine';
+import { attemptPatch, readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { asInformers, startActor, type SimulationOptions, unlessGone, waking } from '../actor/actor.js';
 import { createStager, type SimulatedStaging } from './staging.js';
 import type { HostFacts, MemoryHost, Reboot } from '../kubelets/host.js';

@@ -1,6 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import type { Clock } from '@gardener-inplace/kube-runtime';
-import { readMarks, stagingOf, type StagingReport } from '@gardener-inplace/state-machine';
+import { stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 
 /** What a simulated agent fetches before its node is drained. */
 export interface SimulatedStaging {

@@ -160,7 +160,7 @@ function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[]
 /**
  * Tells from a Shoot alone how far its update is, overall and for each pool. A status that is missing, unreadable or older than the spec
  * gives the state `unknown`. Accepts any value and never throws. For single nodes, see `explainNodePool` in
- * `@gardener-inplace/state-machine`.
+ * `@gardener-inplace/rollout`.
  *
  * ```ts
  * const { state, percent, pools } = updateProgress(shoot); // 'updating', 40, [{ name: 'workers', state: 'updating', … }]

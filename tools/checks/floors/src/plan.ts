@@ -10,14 +10,26 @@ export interface Room {
   readonly inlines?: true;
 }
 
-const floorsZeroAndOne = ['api', 'validation', 'worker-pool', 'state-machine', 'declared-features', 'admission-handlers', 'kube-runtime'];
+/** Without `state-machine`, which only passes on the names of two others. */
+const floorsZeroAndOne = [
+  'api',
+  'validation',
+  'worker-pool',
+  'node-state',
+  'rollout',
+  'declared-features',
+  'admission-handlers',
+  'kube-runtime',
+];
 
 /** Which package may use which. docs/architecture.md explains it; this is what is enforced. */
 export const plan: Readonly<Record<Name, Room>> = {
   api: { floor: '0', mayUse: [] },
   validation: { floor: '1a', mayUse: ['api'] },
   'worker-pool': { floor: '1a', mayUse: ['validation', 'api'] },
-  'state-machine': { floor: '1a', mayUse: ['api'] },
+  'node-state': { floor: '1a', mayUse: ['api'] },
+  rollout: { floor: '1a', mayUse: ['node-state', 'api'] },
+  'state-machine': { floor: '1a', mayUse: ['rollout', 'node-state'] },
   'declared-features': { floor: '1a', mayUse: ['api'] },
   'admission-handlers': { floor: '1a', mayUse: ['validation', 'declared-features', 'api'] },
   'kube-runtime': { floor: '1b', mayUse: [] },

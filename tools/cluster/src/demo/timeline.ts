@@ -2,7 +2,8 @@ import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { decodeNode, type Phase, type Timeline, type TimelinePhase } from '@gardener-inplace/state-machine';
+import { decodeNode, type Phase } from '@gardener-inplace/node-state';
+import type { Timeline, TimelinePhase } from '@gardener-inplace/rollout';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { ClusterProblem } from '../problem.js';
 

@@ -10,7 +10,7 @@ import {
   type ResourceType,
   type Shoot,
 } from '@gardener-inplace/api';
-import { explain, type PoolReport } from '@gardener-inplace/state-machine';
+import { explain, type PoolReport } from '@gardener-inplace/rollout';
 
 /** The kinds that views are made of. */
 export const viewedKinds: readonly ResourceType[] = [

@@ -7,7 +7,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor overwrites the Lease unconditionally',
     breaks: 'limit',
-    file: 'drivers/manual/writes.ts',
+    file: 'rollout/drivers/conductor/writes.ts',
     find: '...precondition(lease), ',
     replace: '',
     shownBy: conducted({ faults: 2 }, 'hold'),
@@ -15,7 +15,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor selects a node that changed after it was read',
     breaks: 'consent',
-    file: 'drivers/manual/writes.ts',
+    file: 'rollout/drivers/conductor/writes.ts',
     find: '...precondition(node.metadata), ',
     replace: '',
     shownBy: conducted({}, 'hold'),
@@ -23,7 +23,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor frees a slot whose patch can still arrive',
     breaks: 'limit',
-    file: 'drivers/manual/slots.ts',
+    file: 'rollout/drivers/conductor/slots.ts',
     find: 'if (isPending(slot, seen))',
     replace: 'if (false)',
     shownBy: conducted({}, 'hold', 'crash'),
@@ -31,7 +31,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor counts only its own slots',
     breaks: 'limit',
-    file: 'drivers/manual/view.ts',
+    file: 'rollout/drivers/conductor/view.ts',
     find: 'isAway(seen) || started',
     replace: 'started',
     shownBy: conducted({}, 'cordon'),
@@ -39,7 +39,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor never takes over the slot of one that died',
     breaks: 'progress',
-    file: 'drivers/manual/driver.ts',
+    file: 'rollout/drivers/conductor/driver.ts',
     find: ' || pending.has(each.name)',
     replace: '',
     shownBy: conducted({}, 'crash'),
@@ -47,7 +47,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor ignores the window',
     breaks: 'window',
-    file: 'drivers/manual/driver.ts',
+    file: 'rollout/drivers/conductor/driver.ts',
     find: 'resolvePolicy(withPodHold(stated))',
     replace: 'resolvePolicy({ ...stated, window: undefined })',
     shownBy: conducted({}, 'window'),
@@ -55,7 +55,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor gives the slot of a lost node to another',
     breaks: 'lost',
-    file: 'rollout/gates/starts.ts',
+    file: 'rollout/core/gates/starts.ts',
     find: 'given.freeSlots - slotsOfVerdicts(given, seen)',
     replace: 'given.freeSlots',
     shownBy: alone({}, 'deletion'),
@@ -63,7 +63,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor forgets a node that was not ready when it was deleted',
     breaks: 'lost',
-    file: 'rollout/observe/tracks.ts',
+    file: 'rollout/core/observe/tracks.ts',
     find: "if (track.state === 'waiting' ||",
     replace: "if (track.state === 'unhealthy' || track.state === 'worse' || track.state === 'waiting' ||",
     shownBy: alone({}, 'outage', 'deletion'),
@@ -71,7 +71,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor trusts a canary that disappeared during an outage',
     breaks: 'lost',
-    file: 'drivers/manual/driver.ts',
+    file: 'rollout/drivers/conductor/driver.ts',
     find: "snapshot.isAfterGap === true ? 'unseen' : undefined",
     replace: 'undefined',
     shownBy: alone({ soak: true }, 'deletion', 'gap'),
@@ -79,7 +79,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor takes a node that registers again for updated',
     breaks: 'lost',
-    file: 'rollout/observe/tracks.ts',
+    file: 'rollout/core/observe/tracks.ts',
     find: "(found.state === 'done' && found.hasSuccess !== true)",
     replace: 'false',
     shownBy: alone({}, 'deletion'),
@@ -87,7 +87,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor holds a healthy canary that was removed against the rollout',
     breaks: 'excused',
-    file: 'drivers/manual/driver.ts',
+    file: 'rollout/drivers/conductor/driver.ts',
     find: "snapshot.isAfterGap === true ? 'unseen' : undefined",
     replace: "'unseen'",
     shownBy: alone({ soak: true }, 'deletion'),
@@ -95,7 +95,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor judges a canary by its cache',
     breaks: 'canary',
-    file: 'drivers/manual/plan.ts',
+    file: 'rollout/drivers/conductor/plan.ts',
     find: ': gate.reliesOn',
     replace: ': []',
     shownBy: alone({ soak: true }, 'pod crash'),
@@ -103,7 +103,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor overlooks a crash that was over before it looked',
     breaks: 'canary',
-    file: 'rollout/observe/pods.ts',
+    file: 'rollout/core/observe/pods.ts',
     find: 'others: [...crashes, ...',
     replace: 'others: [...',
     shownBy: alone({ soak: true }, 'pod crash'),
@@ -111,7 +111,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done without the last checks',
     breaks: 'done',
-    file: 'rollout/gates/starts.ts',
+    file: 'rollout/core/gates/starts.ts',
     find: 'policyBlocker(seen) : lastWaveBlocker(seen)',
     replace: 'policyBlocker(seen) : undefined',
     shownBy: alone({ nodes: 1, soak: true, faults: 0 }),
@@ -119,7 +119,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done while an updated node is not ready',
     breaks: 'done',
-    file: 'rollout/observe/tracks.ts',
+    file: 'rollout/core/observe/tracks.ts',
     find: 'return isDown && ',
     replace: 'return false && ',
     shownBy: alone({}, 'outage', 'deletion'),
@@ -127,7 +127,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor waits for a node that was set aside',
     breaks: 'progress',
-    file: 'rollout/observe/tracks.ts',
+    file: 'rollout/core/observe/tracks.ts',
     find: 'context.setAside?.has(name) || ',
     replace: '',
     shownBy: alone({}, 'deletion'),
@@ -135,7 +135,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor leaves its canary protected from the autoscaler',
     breaks: 'progress',
-    file: 'drivers/manual/writes.ts',
+    file: 'rollout/drivers/conductor/writes.ts',
     find: 'replaced === undefined) return []',
     replace: 'true) return []',
     shownBy: alone({ soak: true, faults: 0 }),
@@ -143,7 +143,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor gives the slot of an unwritable node to another',
     breaks: 'limit',
-    file: 'drivers/manual/view.ts',
+    file: 'rollout/drivers/conductor/view.ts',
     find: ' || stalled.has(seen.name)',
     replace: '',
     shownBy: alone({ unwritable: true }),
@@ -151,7 +151,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor waits for an unwritable node although a slot is free',
     breaks: 'unwritable',
-    file: 'drivers/manual/view.ts',
+    file: 'rollout/drivers/conductor/view.ts',
     find: 'unused.filter((name) => !unwritable.has(name))',
     replace: 'unused',
     shownBy: alone({ nodes: 3, maxUnavailable: 2, unwritable: true, faults: 1 }, 'hold'),
@@ -159,7 +159,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor annotates an unwritable canary',
     breaks: 'unwritable',
-    file: 'drivers/manual/plan.ts',
+    file: 'rollout/drivers/conductor/plan.ts',
     find: "!view.unwritable.has(nodeOf(write) ?? '')",
     replace: 'true',
     shownBy: alone({ soak: true, unwritable: true }),
@@ -167,7 +167,7 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done while its annotation is left on an unwritable node',
     breaks: 'done',
-    file: 'drivers/manual/plan.ts',
+    file: 'rollout/drivers/conductor/plan.ts',
     find: "isOver ? 'waiting' : status.state",
     replace: 'status.state',
     shownBy: alone({ soak: true, unwritable: true }),

@@ -5,10 +5,18 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { transformSync } from '@swc/core';
 import type { Mutation } from './mutations.js';
 
-/** The sources that are shipped beside the built file. */
-const sources = join(dirname(createRequire(import.meta.url).resolve('@gardener-inplace/state-machine/package.json')), 'src');
+const packages = dirname(dirname(createRequire(import.meta.url).resolve('@gardener-inplace/state-machine/package.json')));
+const copied = ['node-state', 'rollout', 'state-machine'];
+const importOfCopied = new RegExp(`'@gardener-inplace/(${copied.join('|')})(?:/([\\w-]+))?'`, 'g');
 /** Below this package, so that what the copy imports is found. */
 const copies = fileURLToPath(new URL('../mutants/', import.meta.url));
+
+const sourceOf = (file: string): string => readFileSync(join(packages, file.replace('/', '/src/')), 'utf8');
+
+const filesOf = (name: string): readonly string[] =>
+  readdirSync(join(packages, name, 'src'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts'))
+    .map((path) => `${name}/${path}`);
 
 /**
  * The text of the file with the mistake in it.
@@ -16,21 +24,24 @@ const copies = fileURLToPath(new URL('../mutants/', import.meta.url));
  * @throws Error where the file is gone, or the mutation does not apply exactly once.
  */
 export function mutated({ name, file, find, replace }: Mutation): string {
-  const parts = readFileSync(join(sources, file), 'utf8').split(find);
+  const parts = sourceOf(file).split(find);
   if (parts.length !== 2) throw new Error(`the mutation "${name}" no longer applies: ${file} has ${parts.length - 1} places like ${find}`);
   return parts.join(replace);
 }
 
-/** A copy of the package with one mistake; its address. */
+/** A copy of the three packages with one mistake; its address. */
 export function mutate(mutation: Mutation): string {
   const folder = join(copies, mutation.name.replaceAll(/\W+/g, '-'));
+  const addressOf = (name: string, entry = 'index'): string => pathToFileURL(join(folder, name, `${entry}.js`)).href;
   const mistaken = mutated(mutation);
-  for (const path of readdirSync(sources, { recursive: true, encoding: 'utf8' }).filter((each) => each.endsWith('.ts'))) {
-    const target = join(folder, path.replace(/\.ts$/, '.js'));
+  for (const file of copied.flatMap(filesOf)) {
+    const source = file === mutation.file ? mistaken : sourceOf(file);
+    const linked = source.replace(importOfCopied, (_, name: string, entry?: string) => JSON.stringify(addressOf(name, entry)));
+    const target = join(folder, file.replace(/\.ts$/, '.js'));
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, compile(path === mutation.file ? mistaken : readFileSync(join(sources, path), 'utf8')));
+    writeFileSync(target, compile(linked));
   }
-  return pathToFileURL(join(folder, 'index.js')).href;
+  return addressOf('state-machine');
 }
 
 const compile = (source: string): string =>

@@ -6,7 +6,7 @@ export interface Mutation {
   readonly name: string;
   /** How the problem begins that must be reported. */
   readonly breaks: string;
-  /** Below `packages/state-machine/src`. */
+  /** The package, and the path below its `src`: `rollout/core/steps/select.ts`. */
   readonly file: string;
   /** Occurs exactly once; otherwise the mutation no longer applies, which is an error. */
   readonly find: string;
@@ -38,12 +38,12 @@ export const mutation = (
 /** Which node comes first depends on what was seen of them. */
 const anyTwo: Partial<Configuration> = { nodes: 2, lag: 1, decisions: 'in any order' };
 
-const select = 'rollout/steps/select.ts';
-const store = 'drivers/machines/steps/select.ts';
-const limit = 'rollout/gates/limit.ts';
-const gate = 'rollout/gates/starts.ts';
-const track = 'rollout/observe/tracks.ts';
-const encode = 'node/encode.ts';
+const select = 'rollout/core/steps/select.ts';
+const store = 'rollout/drivers/machines/steps/select.ts';
+const limit = 'rollout/core/gates/limit.ts';
+const gate = 'rollout/core/gates/starts.ts';
+const track = 'rollout/core/observe/tracks.ts';
+const encode = 'node-state/node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
   mutation('select without the pool record', '1 budget', store, ['[...record, ...claims]', '[...claims]'], anyTwo),
@@ -51,7 +51,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'write the record whatever its version',
     '1 budget',
-    'drivers/machines/writes.ts',
+    'rollout/drivers/machines/writes.ts',
     [
       'deploymentPatch(holder, { metadata',
       'deploymentPatch({ ...holder, metadata: { name: holder.metadata?.name, namespace: holder.metadata?.namespace } }, { metadata',
@@ -70,7 +70,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'spend a surplus machine in two deployments',
     '1 budget',
-    'drivers/machines/steps/machines.ts',
+    'rollout/drivers/machines/steps/machines.ts',
     ['spare -= working(members);', ''],
     {
       nodes: 2,
@@ -82,21 +82,21 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'write nodes whatever their version',
     '2 order',
-    'node/patch.ts',
+    'node-state/node/patch.ts',
     ['if (node.metadata?.resourceVersion !== undefined) metadata.resourceVersion = node.metadata.resourceVersion;', ''],
     { faults: 1, lag: 1 },
   ),
   mutation(
     'label a node as selected before it is ready',
     '2 order: a machine controller',
-    'node/transitions.ts',
+    'node-state/node/transitions.ts',
     ["'Draining', ['claim', 'cordon'], 'the pool", "'Draining', ['add selected', 'claim', 'cordon'], 'the pool"],
     {},
   ),
   mutation(
     'mark ready without a live look at the pods',
     '2 order',
-    'rollout/steps/update.ts',
+    'rollout/core/steps/update.ts',
     ['...checkDrained(name, claim.since, rollout.policy.drainPodSelector),', ''],
     {
       faults: 1,
@@ -124,21 +124,21 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'mark a node ready for a template that was reverted',
     '4 target: n1 is marked ready for v2 although v1',
-    'rollout/steps/update.ts',
+    'rollout/core/steps/update.ts',
     [') return each.isUpdated ? undefined : retarget', ' && !each.isUpdated) return retarget'],
     { faults: 1 },
   ),
   mutation(
     'mark a node ready while a new template has no set yet',
     '4 target: n1 is marked ready for v2 although v3',
-    'rollout/steps/update.ts',
+    'rollout/core/steps/update.ts',
     ['if (each.target === undefined) return undefined;', ''],
     { faults: 1 },
   ),
   mutation(
     'believe a success for any target',
     '4 target',
-    'drivers/machines/success.ts',
+    'rollout/drivers/machines/success.ts',
     ['attempt.target === claim?.target && (claim', '(claim'],
     {
       faults: 2,
@@ -147,14 +147,14 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'add an owner where it should be replaced',
     '5 conservation',
-    'drivers/machines/steps/move.ts',
+    'rollout/drivers/machines/steps/move.ts',
     ["[ownerReference('MachineSet', to)]", "[ownerReference('MachineSet', from), ownerReference('MachineSet', to)]"],
     {},
   ),
   mutation(
     'give the slot of a failed node back',
     '6 halt',
-    'node/transitions.ts',
+    'node-state/node/transitions.ts',
     ["'Failed',\n    ['close gate']", "'Failed',\n    ['close gate', 'drop claim']"],
     { faults: 1 },
   ),
@@ -164,14 +164,14 @@ export const mutations: readonly Mutation[] = [
     failureBudget: 0,
     faults: 1,
   }),
-  mutation('select in a paused pool', '7 pause', 'drivers/machines/view.ts', ['spec.paused === true', 'false'], {
+  mutation('select in a paused pool', '7 pause', 'rollout/drivers/machines/view.ts', ['spec.paused === true', 'false'], {
     mode: 'Manual',
     faults: 1,
   }),
   mutation(
     'select by itself in a manual pool',
     '7 manual',
-    'drivers/machines/view.ts',
+    'rollout/drivers/machines/view.ts',
     ["isAuto: orchestrationTypeOf(object).value !== 'Manual'", 'isAuto: orchestrationTypeOf(object).value !== undefined'],
     { mode: 'Manual' },
   ),
@@ -185,7 +185,7 @@ export const mutations: readonly Mutation[] = [
     ["(taintOwnerOf(node) ?? '') : owner", 'owner : owner'],
     { nodes: 2 },
   ),
-  mutation('leave the soft taint on an updated node', '9 progress', 'node/soft-taint.ts', ['!isSoftTaint(taint))', 'taint)'], {}),
+  mutation('leave the soft taint on an updated node', '9 progress', 'node-state/node/taints.ts', ['!isSoftTaint(taint))', 'taint)'], {}),
   mutation(
     'forget what the autoscaler annotation was',
     '9 progress',
@@ -196,11 +196,11 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'wait for evictions for ever',
     '9 progress',
-    'rollout/steps/drain-progress.ts',
+    'rollout/core/steps/drain-progress.ts',
     ['timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds)', 'Number.MAX_SAFE_INTEGER'],
     { evictions: 'are always refused', deadlines: true },
   ),
-  mutation('never give up on an agent', '9 progress', 'rollout/steps/update.ts', ['if (!isOver || ', 'if (true || '], {
+  mutation('never give up on an agent', '9 progress', 'rollout/core/steps/update.ts', ['if (!isOver || ', 'if (true || '], {
     agent: 'silent',
     deadlines: true,
     faults: 2,
@@ -226,7 +226,7 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'never count a lost node as failed',
     '10 lost: the time',
-    'rollout/gates/candidates.ts',
+    'rollout/core/gates/candidates.ts',
     ['deadlineOf: driver.deadlineOf,', 'deadlineOf: () => Date.UTC(2030, 0),'],
     { faults: 1, deadlines: true },
   ),

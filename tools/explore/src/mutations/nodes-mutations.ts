@@ -1,8 +1,8 @@
 import type { Configuration } from '../model/configuration.js';
 import { type Mutation, mutation } from './mutations.js';
 
-const driver = 'drivers/nodes/driver.ts';
-const plan = 'drivers/nodes/plan.ts';
+const driver = 'rollout/drivers/nodes/driver.ts';
+const plan = 'rollout/drivers/nodes/plan.ts';
 
 const pool = (size: Partial<Configuration>): Partial<Configuration> => ({ withoutMachines: 'by note', faults: 1, ...size });
 
@@ -19,7 +19,7 @@ export const nodesMutations: readonly Mutation[] = [
   mutation(
     'planNodes marks a node ready for an earlier target',
     '4 target: n1 is marked ready',
-    'rollout/steps/update.ts',
+    'rollout/core/steps/update.ts',
     ['if (isOutdatedClaim(each)) return', 'if (false) return'],
     pool({}),
   ),
@@ -28,7 +28,7 @@ export const nodesMutations: readonly Mutation[] = [
   mutation(
     'planNodes is complete before the last node is back',
     '9 complete',
-    'rollout/status/wait.ts',
+    'rollout/core/status/wait.ts',
     ['state: isUnfinished ?', "state: isUpdated ? 'done' : isUnfinished ?"],
     pool({ faults: 0 }),
   ),

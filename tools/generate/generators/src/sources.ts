@@ -18,7 +18,7 @@ import { undocumentedIn } from './schemas/undocumented.js';
 
 const api = join(root, 'packages/api/src');
 
-const policyFolder = 'packages/state-machine/src/policy';
+const policyFolder = 'packages/rollout/src/policy';
 
 const policyTable = async (): Promise<PolicyTable> =>
   (await importSources(join(root, policyFolder), 'keys.ts', 'schema.ts')) as PolicyTable;

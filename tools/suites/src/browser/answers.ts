@@ -1,6 +1,6 @@
 import { schemas, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import { registryFor } from '@gardener-inplace/declared-features';
-import { mermaidDiagram } from '@gardener-inplace/state-machine';
+import { mermaidDiagram } from '@gardener-inplace/node-state/diagrams';
 import { admitShoot, checkStructure, planUpdatePath, validateShootUpdate, type FieldError } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 

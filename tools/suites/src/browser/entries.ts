@@ -7,7 +7,16 @@ export interface Entry {
   readonly ceiling?: number;
 }
 
-const pure = ['api', 'validation', 'worker-pool', 'state-machine', 'declared-features', 'admission-handlers'] as const;
+const pure = [
+  'api',
+  'validation',
+  'worker-pool',
+  'node-state',
+  'rollout',
+  'state-machine',
+  'declared-features',
+  'admission-handlers',
+] as const;
 const everythingOf = (names: readonly string[]): readonly string[] =>
   names.map((name, index) => `import * as part${index} from '@gardener-inplace/${name}'; export { part${index} };`);
 

@@ -7,7 +7,8 @@ import { type InPlacePool, inPlacePoolDefinition, marks, type Node, resources } 
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { runInPlacePools, sendWrites } from '@gardener-inplace/controller';
 import { type KubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
-import { assignmentOf, decodeNode, hostReportOf, transitionNode } from '@gardener-inplace/state-machine';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
+import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
 import type { Check, Story } from '../checks/check.js';
 import { eventually, happens, unless } from '../checks/eventually.js';
 import { checksInCluster, type Cluster } from './in-cluster.js';

@@ -1,22 +1,20 @@
 // An InPlacePool, which holds its own policy and record.
 import { type InPlacePool, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
 import { findCondition, nameOf, own } from '@gardener-inplace/api/helpers';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
 import {
-  assignmentOf,
   checkPolicy,
   type Decision,
-  decodeNode,
   forecastPool,
   type ForecastPoolOptions,
-  hostReportOf,
-  planInPlacePool,
   type PoolForecast,
   type PoolPolicy,
-  poolView,
   rolloutHistory,
   setAsideWrite,
   type Write,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
+import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { reviewInPlacePool } from '@gardener-inplace/validation';
 import type { Call } from '../../command-line/command.js';
 import { adviceWith, detailOf } from '../../output/advice.js';

@@ -1,7 +1,8 @@
 // The one place that sorts objects into kinds of pool.
 import { type InPlacePool, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type NamedPool, type NodePool, nodePools, poolSnapshots, readNodesLease } from '@gardener-inplace/state-machine';
+import { type NamedPool, type NodePool, nodePools, poolSnapshots } from '@gardener-inplace/rollout';
+import { readNodesLease } from '@gardener-inplace/rollout/nodes';
 import type { ClusterObjects, LoadedPools } from '../find-pool.js';
 import { inPlacePool } from './in-place-pool.js';
 import { leasedPool, type LeasedSource } from './leased.js';

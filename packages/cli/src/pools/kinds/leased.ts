@@ -1,16 +1,9 @@
 // A pool that a program of the user's rolls with `runNodeRollout`. Its Lease describes it.
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
-import {
-  decodeNode,
-  forecastPool,
-  type LeasedPool,
-  nodePools,
-  planNodes,
-  type PoolPolicy,
-  rolloutHistory,
-  setAsideWrite,
-} from '@gardener-inplace/state-machine';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { forecastPool, nodePools, planNodes, type PoolPolicy, rolloutHistory, setAsideWrite } from '@gardener-inplace/rollout';
+import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
 import { adviceWith } from '../../output/advice.js';
 import { reportOfPlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';

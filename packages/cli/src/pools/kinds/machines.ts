@@ -12,11 +12,10 @@ import {
   type PoolPolicy,
   type PoolReport,
   type PoolStatus,
-  recordHolder,
   rolloutHistory,
   setAsideWrite,
-  viewPool,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/rollout';
+import { recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
 import { forGardener } from '../../files/read-policy.js';
 import { advice } from '../../output/advice.js';
 import { limitLines } from '../../output/pool-report.js';

@@ -1,12 +1,6 @@
 // A pool of Gardener whose machines are not visible: all nodes with the same pool label.
-import {
-  explainNodePool,
-  forecastPool,
-  type NodePool,
-  resolvePolicy,
-  rolloutHistory,
-  setAsideWrite,
-} from '@gardener-inplace/state-machine';
+import { explainNodePool, forecastPool, type NodePool, rolloutHistory, setAsideWrite } from '@gardener-inplace/rollout';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
 import { forGardener } from '../../files/read-policy.js';
 import { advice } from '../../output/advice.js';

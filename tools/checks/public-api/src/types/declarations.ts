@@ -14,6 +14,9 @@ export const entriesOf = (declarations: Declarations): ReadonlyMap<string, strin
     ...Object.entries(JSON.parse(declarations.get(entriesFile) ?? '{}') as Readonly<Record<string, string>>),
   ]);
 
+/** Promises nothing. Its types count only where those of another entry use them. */
+const isUnsupported = (entry: string): boolean => entry.endsWith('/internal');
+
 const specifier = /((?:from|import)\s*\(?\s*)(['"])([^'"]+)\2/g;
 
 /**
@@ -24,8 +27,10 @@ const specifier = /((?:from|import)\s*\(?\s*)(['"])([^'"]+)\2/g;
 export function readDeclarations(checkout: string): Declarations {
   const found = new Map<string, string>();
   const packages = join(checkout, 'packages');
-  const entries = readdirSync(packages).flatMap((name) => furtherEntries(packages, name));
+  const allEntries = readdirSync(packages).flatMap((name) => furtherEntries(packages, name));
+  const entries = allEntries.filter(([entry]) => !isUnsupported(entry));
   if (entries.length > 0) found.set(entriesFile, `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`);
+  const paths = new Map(allEntries);
   const waiting = [...readdirSync(packages).map((name) => `${name}/index.d.ts`), ...entries.map(([, path]) => path)];
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
     if (found.has(path)) continue;
@@ -34,7 +39,7 @@ export function readDeclarations(checkout: string): Declarations {
     if (!existsSync(file)) throw new Error(`${file} is missing: run \`npm run build\` there first`);
     const folder = dirname(path);
     const text = bare(readFileSync(file, 'utf8')).replace(specifier, (whole, before: string, quote: string, imported: string) => {
-      const target = targetOf(imported, folder);
+      const target = targetOf(imported, folder, paths);
       if (target === undefined) return whole;
       waiting.push(target.replace(/\.js$/, '.d.ts'));
       const relative = posix.relative(folder, target);
@@ -58,10 +63,11 @@ function furtherEntries(packages: string, name: string): readonly (readonly [str
 }
 
 /** Where an import of ours leads; undefined for anything else. */
-function targetOf(imported: string, folder: string): string | undefined {
+function targetOf(imported: string, folder: string, paths: ReadonlyMap<string, string>): string | undefined {
   if (imported.startsWith('.')) return posix.join(folder, imported);
-  const name = /^@gardener-inplace\/([\w-]+)$/.exec(imported)?.[1];
-  return name === undefined ? undefined : `${name}/index.js`;
+  const entry = /^@gardener-inplace\/(.+)$/.exec(imported)?.[1];
+  if (entry === undefined) return undefined;
+  return paths.get(entry)?.replace(/\.d\.ts$/, '.js') ?? `${entry}/index.js`;
 }
 
 /** Private members make classes of two trees strangers to each other. */

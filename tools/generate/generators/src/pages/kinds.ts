@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { betweenMarkers, type Generated, root } from '../output.js';
 
 /** The stories beside this file fail unless each row is true, and every difference that they show has a row. */
-const source = 'packages/state-machine/test/stories/differences.json';
+const source = 'packages/rollout/test/stories/differences.json';
 
 interface Difference {
   readonly kinds: readonly string[];

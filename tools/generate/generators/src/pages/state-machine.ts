@@ -1,16 +1,16 @@
 import {
   type Actor,
-  blockerCodes,
-  conditionReasonOf,
   holdsSlot,
-  mermaidDiagram,
   type Phase,
   phaseMeanings,
   phases,
   possibleTransitions,
   type Transition,
   transitions,
-} from '@gardener-inplace/state-machine';
+} from '@gardener-inplace/node-state';
+import { mermaidDiagram } from '@gardener-inplace/node-state/diagrams';
+import { conditionReasonOf } from '@gardener-inplace/node-state/marks';
+import { blockerCodes } from '@gardener-inplace/rollout';
 import { page, plainItem as item } from '../markdown.js';
 import type { Generated } from '../output.js';
 
@@ -118,7 +118,7 @@ const renderReasons = (): string =>
 
 export const stateMachine = (): Generated => ({
   outputs: [
-    page('docs/state-machine.md', 'the tables of packages/state-machine', [renderPhases()]),
-    page('docs/reasons.md', 'the tables of packages/state-machine', [renderReasons()]),
+    page('docs/state-machine.md', 'the tables of packages/node-state', [renderPhases()]),
+    page('docs/reasons.md', 'the tables of packages/rollout', [renderReasons()]),
   ],
 });

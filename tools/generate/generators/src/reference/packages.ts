@@ -27,13 +27,16 @@ interface Manifest {
 
 const mainApiLimit = 15;
 
+/** The entry that only our own packages may import. */
+const unsupported = './internal';
+
 function sourcesOf(path: string): { readonly specifier: string; readonly file: string }[] {
   const { name, exports } = JSON.parse(readFileSync(join(path, 'package.json'), 'utf8')) as Manifest;
   return Object.entries(exports)
     .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
     .flatMap(([key, target]) => {
       const source = typeof target === 'string' ? undefined : target['@gardener-inplace/source'];
-      return source === undefined ? [] : [{ specifier: name + key.slice(1), file: join(path, source) }];
+      return source === undefined || key === unsupported ? [] : [{ specifier: name + key.slice(1), file: join(path, source) }];
     });
 }
 

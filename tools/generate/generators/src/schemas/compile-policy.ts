@@ -1,7 +1,7 @@
 import { Ajv } from 'ajv';
 import standalone from 'ajv/dist/standalone/index.js';
 
-/** A row of packages/state-machine/src/policy/keys.ts. */
+/** A row of packages/rollout/src/policy/keys.ts. */
 interface Key {
   readonly value: {
     readonly type: string;

@@ -105,7 +105,7 @@ function actionList({ items = {}, ...list }: Schema): Schema {
   return { ...list, items: action };
 }
 
-/** `spec.policy` of an InPlacePool, from the `policySchema` of state-machine. */
+/** `spec.policy` of an InPlacePool, from the `policySchema` of rollout. */
 export function policyStructure(policySchema: Schema): Schema {
   const { properties = {}, ...policy } = convert(policySchema);
   const forPools = (key: Schema, name: string): Schema =>

@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
 import { sendWrites } from '@gardener-inplace/controller';
 import { createKubeClient, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { decodeNode, transitionNode } from '@gardener-inplace/state-machine';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import type { Check } from '../../checks/check.js';
 import { unless } from '../../checks/eventually.js';
 

@@ -1,6 +1,6 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { createInformer, type KubeClient, keyOf } from '@gardener-inplace/kube-runtime';
-import { conductorLease, type ConductorRecord, readConductorRecord } from '@gardener-inplace/state-machine';
+import { conductorLease, type ConductorRecord, readConductorRecord } from '@gardener-inplace/rollout/conductor';
 import { manual } from '../landscape/example.js';
 import { isCordoned } from '../scenes/history.js';
 

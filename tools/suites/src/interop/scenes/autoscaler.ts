@@ -1,8 +1,8 @@
 import { technicalID } from '@gardener-inplace-tools/cluster';
+import { type Machine, type MachineDeployment, marks, resources, type Worker } from '@gardener-inplace/api';
+import { deletionOrder } from '@gardener-inplace/rollout/machines';
 import type { Check } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
-import { type Machine, type MachineDeployment, marks, resources, type Worker } from '@gardener-inplace/api';
-import { deletionOrder } from '@gardener-inplace/state-machine';
 import type { Clusters } from '../landscape/clusters.js';
 import { automatic } from '../landscape/example.js';
 import { look } from '../landscape/look.js';

@@ -1,8 +1,9 @@
 import { programOf, technicalID } from '@gardener-inplace-tools/cluster';
+import { resources } from '@gardener-inplace/api';
+import type { PoolReport } from '@gardener-inplace/rollout';
+import { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Check } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
-import { resources } from '@gardener-inplace/api';
-import { leadersOf, type PoolReport } from '@gardener-inplace/state-machine';
 import type { Landscape } from '../landscape/landscape.js';
 import type { Leader } from '../programs/leaders.js';
 

@@ -9,8 +9,8 @@ import {
   type KubeObject,
   silentLogger,
 } from '@gardener-inplace/kube-runtime';
+import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { memoryHost, type Server, startGardenlet, startKubelets, startMachineProvider } from '@gardener-inplace/simulation';
-import { readiness, resultPatch } from '@gardener-inplace/state-machine';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { shoot } from './shoot.js';
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { marks } from '@gardener-inplace/api';
-import { stagingOf } from '@gardener-inplace/state-machine';
+import { stagingOf } from '@gardener-inplace/node-state/agent';
 import { unless } from '../../../checks/eventually.js';
 import { imageRegistry } from '../machines/registry.js';
 import { onNode } from '../pool/disk.js';

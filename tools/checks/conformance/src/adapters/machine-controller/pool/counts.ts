@@ -1,17 +1,11 @@
-import {
-  budgetOf,
-  maxUnavailableOf,
-  planPool,
-  resolveFenceposts,
-  resolvePolicy,
-  type StatedLimits,
-  viewPool,
-} from '@gardener-inplace/state-machine';
+import { marks, type MachineDeployment } from '@gardener-inplace/api';
+import { planPool } from '@gardener-inplace/rollout';
+import { budgetOf, maxUnavailableOf, resolveFenceposts, type StatedLimits, viewPool } from '@gardener-inplace/rollout/machines';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { decided, movedIn, selectedNow, sizeOf, sizesOf } from './decided.js';
 import { type NodeForm, now, type PoolForm } from './forms.js';
 import { sceneOf } from './scene.js';
 import { sceneOfCounts, type Summary } from './summary.js';
-import { marks, type MachineDeployment } from '@gardener-inplace/api';
 
 export function fenceposts(limits: StatedLimits): object {
   const resolved = resolveFenceposts(limits);

@@ -1,13 +1,6 @@
 import { type MachineSet, marks, type Node } from '@gardener-inplace/api';
-import {
-  type DecisionKind,
-  planPool,
-  type PoolPolicy,
-  type PoolSnapshot,
-  rehearse,
-  type Rehearsal,
-  type Write,
-} from '@gardener-inplace/state-machine';
+import { type DecisionKind, planPool, type PoolPolicy, type PoolSnapshot, type Write } from '@gardener-inplace/rollout';
+import { rehearse, type Rehearsal } from '@gardener-inplace/rollout/machines';
 import { now } from './forms.js';
 
 export interface Decided {

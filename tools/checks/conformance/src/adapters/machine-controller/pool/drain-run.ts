@@ -1,5 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
-import { drainBlockers, drainLimits, type EvictionAnswer, exclusiveClaims, planDrain } from '@gardener-inplace/state-machine';
+import type { EvictionAnswer } from '@gardener-inplace/rollout';
+import { drainBlockers, drainLimits, exclusiveClaims, planDrain } from '@gardener-inplace/rollout/drain';
 import { budgetOf, type BudgetStatus } from './drains.js';
 import { ago, now } from './forms.js';
 

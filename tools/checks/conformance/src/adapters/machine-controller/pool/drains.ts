@@ -1,5 +1,7 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import { inPlaceConditionFor, isImpossible, planNodeDrain } from '@gardener-inplace/state-machine';
+import { inPlaceConditionFor } from '@gardener-inplace/node-state/marks';
+import { isImpossible } from '@gardener-inplace/rollout/drain';
+import { planNodeDrain } from '@gardener-inplace/rollout/machines';
 import { decided } from './decided.js';
 import { type ConditionForm, type MachineForm, type NodeForm, now } from './forms.js';
 import { sceneOf } from './scene.js';

@@ -1,5 +1,6 @@
 import { type Condition, type Machine, marks, type Node } from '@gardener-inplace/api';
-import { claimId, formatAttempt } from '@gardener-inplace/state-machine';
+import { formatAttempt } from '@gardener-inplace/node-state/agent';
+import { claimId } from '@gardener-inplace/node-state/marks';
 import { ago, type ConditionForm, type NodeForm, now } from './forms.js';
 
 const toCondition = ({ ageSeconds = 0, ...rest }: ConditionForm): Condition => ({ ...rest, lastTransitionTime: ago(ageSeconds) });

@@ -1,5 +1,6 @@
 import { type Condition, marks, type Node } from '@gardener-inplace/api';
-import { conditionOf, encodeEffects, mergeCondition, rehearse } from '@gardener-inplace/state-machine';
+import { conditionOf, encodeEffects, mergeCondition } from '@gardener-inplace/node-state/marks';
+import { rehearse } from '@gardener-inplace/rollout/machines';
 import { decided } from './decided.js';
 import { conditionsOf, held, nodeOf } from './evidence.js';
 import { type ConditionForm, type MachineForm, type NodeForm, now } from './forms.js';

@@ -1,5 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
-import type { PoolSnapshot } from '@gardener-inplace/state-machine';
+import type { PoolSnapshot } from '@gardener-inplace/rollout';
 
 export const nameOf = ({ metadata }: { readonly metadata?: { readonly name?: string } }): string => metadata?.name ?? '';
 

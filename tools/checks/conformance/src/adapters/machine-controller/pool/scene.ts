@@ -1,5 +1,6 @@
 import { type Machine, type MachineDeployment, type MachineSet, marks, type Node } from '@gardener-inplace/api';
-import { type PoolSnapshot, templateHashOf } from '@gardener-inplace/state-machine';
+import type { PoolSnapshot } from '@gardener-inplace/rollout';
+import { templateHashOf } from '@gardener-inplace/rollout/machines';
 import { conditionsOf, nodeOf } from './evidence.js';
 import { ago, type DeploymentForm, type MachineForm, type PoolForm, type SetForm } from './forms.js';
 

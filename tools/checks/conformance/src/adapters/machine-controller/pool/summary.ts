@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import type { PoolSnapshot } from '@gardener-inplace/state-machine';
+import type { PoolSnapshot } from '@gardener-inplace/rollout';
 import type { DeploymentForm, MachineForm, NodeForm, SetForm } from './forms.js';
 import { sceneOf, setName } from './scene.js';
 

@@ -1,4 +1,7 @@
-import { budgetOf, readiness, rehearse, resolvePolicy, resultPatch, viewPool, planPool } from '@gardener-inplace/state-machine';
+import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { planPool } from '@gardener-inplace/rollout';
+import { budgetOf, rehearse, viewPool } from '@gardener-inplace/rollout/machines';
+import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { type DeploymentForm, now } from './forms.js';
 import { sceneOfCounts } from './summary.js';
 

@@ -1,5 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { hasRelevantChange } from '@gardener-inplace/state-machine';
+import { hasRelevantChange } from '@gardener-inplace/rollout';
 import { decided } from './decided.js';
 import { conditionsOf } from './evidence.js';
 import type { ConditionForm, MachineForm } from './forms.js';

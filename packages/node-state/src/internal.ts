@@ -1,0 +1,55 @@
+// Unsupported: any release may change these names. They are for our own packages, which depend on the exact version of this one.
+// A function that has a public namesake takes objects that are checked already.
+
+export {
+  decodeNode,
+  decodeUnclaimed,
+  isAtWork,
+  isClaimOver,
+  isCordonOfMachineController,
+  isOrderOfOthers,
+  isReadyMarkCurrent,
+  isRunOver,
+  isTakenUpElsewhere,
+} from './node/decode.js';
+export { conductorPrefix, type DrainNote, drainNoteOf, type Obstacle, type Room } from './node/drain-note.js';
+export { encodeEffects, type TaintEffect } from './node/encode.js';
+export { lint } from './node/lint.js';
+export { hasRetryRequest, readMarks } from './node/marks.js';
+export { nodePatch } from './node/patch.js';
+export { poolNamedIn, suffixedKeys } from './node/pool-notes.js';
+export { stagingOf } from './node/staging.js';
+export { hasSoftTaint, hasTaintOfRollout, isHard, poolAnnotation, taintedBy, taintOwnerOf } from './node/taints.js';
+export { checkedAs, conditions, metadata, nodeShape, readableMetadata, readableNode, readingOf } from './objects/read.js';
+export {
+  amount,
+  count,
+  data,
+  flag,
+  integer,
+  limit,
+  list,
+  map,
+  moment,
+  object,
+  objectOfData,
+  readAs,
+  scalar,
+  type Shape,
+  text,
+  time,
+} from './objects/shape.js';
+export { type Addressed, strategicPatch } from './objects/write.js';
+export { formatTarget, parseTarget, poolId, revisionOf, withoutConflicts } from './protocol/assignment.js';
+export {
+  changedNotes,
+  claimedAt,
+  dueAtEnd,
+  endPatch,
+  isStanding,
+  mayStart,
+  type Notes,
+  orderOf,
+  recordPatch,
+  showsAttempt,
+} from './protocol/orders.js';

@@ -1,0 +1,50 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import { isMoment, parseJson } from '@gardener-inplace/api/helpers';
+import { integer, object, scalar, text } from '../objects/shape.js';
+
+const states = ['up-to-date', 'outdated', 'error'] as const;
+
+/** The last answer of an InPlacePool's `upToDate` on a node. The agent writes it as JSON. */
+export interface HostReport {
+  /** The `revision` of the assignment that was asked. */
+  readonly revision: string;
+  /** `error`: the command gave neither answer. */
+  readonly state: (typeof states)[number];
+  /** When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day it no longer counts. */
+  readonly at: string;
+  /** For `error`: what went wrong. */
+  readonly detail?: string | undefined;
+  /** Which policy keys the agent can work with. From 3 on it obeys several pools. Absent means 1. */
+  readonly agentLevel?: number | undefined;
+  /** The node's latest claim that the agent has seen, or empty. No pod is evicted before that. Absent if the agent is too old to say. */
+  readonly heard?: string | undefined;
+}
+
+const shape = object(
+  {
+    revision: text,
+    state: scalar(states.join(' or '), (value) => states.some((state) => state === value)),
+    at: scalar('a time', (value) => typeof value === 'string' && isMoment(value)),
+    detail: text,
+    agentLevel: integer,
+    heard: text,
+  },
+  ['revision', 'state', 'at'],
+);
+
+const longestText = 1000;
+
+/** What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or malformed. */
+export function hostReportOf({ metadata }: Node): HostReport | undefined {
+  const value = parseJson(metadata?.annotations?.[marks.hostReport]);
+  if (!shape.fits(value)) return undefined;
+  const { revision, state, at, detail, agentLevel, heard } = value as HostReport;
+  return {
+    revision: revision.slice(0, longestText),
+    state,
+    at,
+    ...(detail && { detail: detail.slice(0, longestText) }),
+    ...(agentLevel && { agentLevel }),
+    ...(typeof heard === 'string' && { heard: heard.slice(0, longestText) }),
+  };
+}

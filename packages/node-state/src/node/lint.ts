@@ -1,0 +1,163 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
+import { isReadyMarkCurrent } from './decode.js';
+import { labelsOf, type NodeMarks, readMarks } from './marks.js';
+import { suffixedKeys } from './pool-notes.js';
+
+/** The controller in charge of a pool. */
+export type Leader = 'gardener-inplace-controller' | 'machine-controller-manager' | 'nobody';
+
+/** A stale or contradictory combination of labels and annotations on a node. */
+export interface Finding {
+  /** What kind of finding it is. Later releases may add codes. */
+  readonly code:
+    | 'CONTRADICTING_RESULTS'
+    | 'RESULT_WITHOUT_ROLLOUT'
+    | 'SELECTED_WITHOUT_CANDIDATE'
+    | 'STALE_READY'
+    | 'CLAIM_WITHOUT_CANDIDATE'
+    | 'CORDON_LOST'
+    | 'HALF_A_CLAIM'
+    | 'UNREADABLE_ATTEMPT'
+    | 'SELECTED_BY_FALSE'
+    | 'UNKNOWN_RESULT'
+    | 'CLAIM_LEFT_BEHIND'
+    | 'TAKEN_UP_ELSEWHERE';
+  /** What is wrong. */
+  readonly detail: string;
+  /** What to do about it. */
+  readonly help: string;
+}
+
+interface Check {
+  readonly finding: Finding;
+  /** Limits the check to pools that machine-controller-manager manages, or to the others. Default: all pools. */
+  readonly where?: 'managed' | 'unmanaged';
+  /** Replaces the help on the node of an InPlacePool. */
+  readonly plainHelp?: string;
+  readonly found: (state: NodeMarks, node: Node) => boolean;
+}
+
+const checks: readonly Check[] = [
+  {
+    finding: {
+      code: 'CONTRADICTING_RESULTS',
+      detail: 'the node is marked both successful and failed',
+      help: 'remove the wrong label; until then the node counts as failed',
+    },
+    found: ({ results }) => results.length > 1,
+  },
+  {
+    finding: {
+      code: 'RESULT_WITHOUT_ROLLOUT',
+      detail: 'the node has an update result but is not being updated',
+      help: 'remove the label, or machine-controller-manager will take it for the result of the next update',
+    },
+    plainHelp: 'remove the label',
+    found: ({ results, claim, candidate, selected }) => results.length > 0 && claim === undefined && !(candidate && selected),
+  },
+  {
+    finding: {
+      code: 'SELECTED_WITHOUT_CANDIDATE',
+      detail: 'the node is selected but is not a candidate',
+      help: 'remove the label, or the node is drained as soon as the next rollout begins',
+    },
+    found: ({ selected, candidate, claim }) => selected && !candidate && claim === undefined,
+  },
+  {
+    finding: {
+      code: 'STALE_READY',
+      detail: 'the ready mark belongs to an earlier update',
+      help: 'no action needed: the controller removes it',
+    },
+    where: 'unmanaged',
+    found: (state) => state.ready && state.claim !== undefined && !isReadyMarkCurrent(state),
+  },
+  {
+    finding: {
+      code: 'CLAIM_WITHOUT_CANDIDATE',
+      detail: 'the node holds a slot, but its candidate label was removed',
+      help: 'no action needed: the update continues without the label',
+    },
+    where: 'unmanaged',
+    found: ({ claim, candidate }) => claim !== undefined && !candidate,
+  },
+  {
+    finding: { code: 'CORDON_LOST', detail: 'the node was uncordoned during its update', help: 'the controller cordons it again' },
+    where: 'unmanaged',
+    found: ({ claim, cordoned }) => claim !== undefined && !cordoned,
+  },
+  {
+    finding: {
+      code: 'HALF_A_CLAIM',
+      detail: 'only one of the annotations target and selected-since is valid',
+      help: 'the controller restores them from the pool record',
+    },
+    where: 'unmanaged',
+    found: ({ claim }, node) => {
+      const annotations = annotationsOf(node);
+      return claim === undefined && (marks.target in annotations || marks.selectedSince in annotations);
+    },
+  },
+  {
+    finding: {
+      code: 'UNREADABLE_ATTEMPT',
+      detail: 'the attempt annotation is malformed',
+      help: 'the agent overwrites it on its next run',
+    },
+    found: ({ attempt }, node) => attempt === undefined && annotationsOf(node)[marks.attempt] !== undefined,
+  },
+  {
+    finding: {
+      code: 'SELECTED_BY_FALSE',
+      detail: 'the selected label has the value false, but any value selects the node',
+      help: 'remove the label to deselect the node',
+    },
+    found: (_, node) => labelsOf(node)[marks.selected]?.toLowerCase() === 'false',
+  },
+  {
+    finding: {
+      code: 'CLAIM_LEFT_BEHIND',
+      detail: 'the node has a claim from gardener-inplace-controller, which is no longer in charge',
+      help: 'no action needed: machine-controller-manager and the agent ignore it',
+    },
+    where: 'managed',
+    found: ({ claim }) => claim !== undefined,
+  },
+  {
+    finding: {
+      code: 'TAKEN_UP_ELSEWHERE',
+      detail: 'machine-controller-manager or a machine controller started this update, and it has not been taken over yet',
+      help: 'if this lasts, check that gardener-inplace-controller is running',
+    },
+    where: 'unmanaged',
+    found: ({ claim, candidate, reason = '' }) => claim === undefined && candidate && takenUp.includes(reason),
+  },
+  {
+    finding: {
+      code: 'UNKNOWN_RESULT',
+      detail: 'update-result is neither successful nor failed',
+      help: 'remove the label; it has no effect',
+    },
+    found: ({ results }, node) => labelsOf(node)[marks.updateResult] !== undefined && results.length === 0,
+  },
+];
+
+const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'ReadyForUpdate'];
+
+/**
+ * Finds stale or contradictory update labels and annotations on a node. Some findings depend on which controller is in charge; the
+ * default is gardener-inplace-controller.
+ */
+export function lint(node: Node, leader?: Leader): readonly Finding[] {
+  const state = readMarks(node);
+  // The leader of the pools with Machines does not act on the node of an InPlacePool.
+  const isPlain = (marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0) && labelsOf(node)[marks.pool] === undefined;
+  const here = leader === undefined || isPlain ? undefined : leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
+  return checks
+    .filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node))
+    .map(({ finding, plainHelp }) => (isPlain && plainHelp !== undefined ? { ...finding, help: plainHelp } : finding));
+}
+
+const applies = (where: Check['where'], here: Check['where'], { code }: Finding): boolean =>
+  where === undefined || where === here || (here === undefined && code !== 'CLAIM_LEFT_BEHIND' && code !== 'TAKEN_UP_ELSEWHERE');

@@ -1,0 +1,108 @@
+import { type Condition, marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf, findCondition, isMoment, own } from '@gardener-inplace/api/helpers';
+import { type Attempt, parseAttempt } from './attempt.js';
+
+/** How an update ended, as the agent's label on the node reports it. */
+export type Result = 'successful' | 'failed';
+
+/** A node's marks, whatever vocabulary they were written in. */
+export interface NodeMarks {
+  /** Has the label `candidate-for-update`. */
+  readonly candidate: boolean;
+  /** Has the label `selected-for-update`. */
+  readonly selected: boolean;
+  /** The slot that the orchestrator granted. */
+  readonly claim: Claim | undefined;
+  readonly cordoned: boolean;
+  readonly cordonOwner: string | undefined;
+  /** Whether the node has a ready mark, in either vocabulary. */
+  readonly ready: boolean;
+  /** The claim that the ready mark was written for; undefined if its writer records none. */
+  readonly readyFor: string | undefined;
+  /** RFC 3339. */
+  readonly readySince: string | undefined;
+  /** Reason of the `InPlaceUpdate` condition, if any. */
+  readonly reason: string | undefined;
+  /** When the condition got this reason, RFC 3339. Undefined if the time is missing or malformed. */
+  readonly reasonSince?: string | undefined;
+  readonly attempt: Attempt | undefined;
+  /** More than one means that the labels contradict each other. */
+  readonly results: readonly Result[];
+  readonly failureMessage: string | undefined;
+  readonly lastUpdate: string | undefined;
+  /** Number of consecutive successes that were reported for the wrong target. */
+  readonly rejectedResults: number;
+}
+
+/** A node's slot in the rollout, with its target and start time. */
+export interface Claim {
+  /** Template hash the node is to reach. */
+  readonly target: string;
+  /** RFC 3339. */
+  readonly since: string;
+}
+
+/** A claim goes into the pool record, and a kubelet can write an annotation of any length. */
+const longestTarget = 200;
+
+const momentOf = (text: unknown): string | undefined => (typeof text === 'string' && isMoment(text) ? text : undefined);
+
+/** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
+export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
+
+/** The node's `InPlaceUpdate` condition. */
+export const inPlaceCondition = (node: Node): Condition | undefined => findCondition(node, marks.inPlaceCondition);
+
+/**
+ * Whether a person has retried the update as Gardener's manual says, by appending a second condition with this message.
+ *
+ * @source gardener v1.155, docs/usage/shoot-operations/shoot_updates.md
+ */
+export const hasRetryRequest = ({ status }: Node): boolean =>
+  status?.conditions?.some(({ type, message }) => type === marks.inPlaceCondition && message === 'Retrying failed in-place update') ===
+  true;
+
+/** Reads every mark in either vocabulary. */
+export function readMarks(node: Node): NodeMarks {
+  const labels = labelsOf(node);
+  const annotations = annotationsOf(node);
+  const condition = inPlaceCondition(node);
+  const target = own(annotations, marks.target);
+  const since = own(annotations, marks.selectedSince);
+  return {
+    candidate: has(labels, marks.candidate),
+    selected: has(labels, marks.selected),
+    // Without a valid start time, the claim's deadlines would never pass.
+    claim: target && target.length <= longestTarget && since && isMoment(since) ? { target, since } : undefined,
+    cordoned: node.spec?.unschedulable === true,
+    cordonOwner: own(annotations, marks.cordonOwner),
+    ready: condition?.reason === 'ReadyForUpdate' || has(labels, marks.readyForUpdate) || has(labels, marks.readyToUpdate),
+    readyFor: own(annotations, marks.readyFor),
+    readySince: own(annotations, marks.readySince),
+    reason: condition?.reason,
+    reasonSince: momentOf(condition?.lastTransitionTime),
+    attempt: parseAttempt(own(annotations, marks.attempt)),
+    results: readResults(labels),
+    failureMessage: own(annotations, marks.updateFailedReason) ?? own(annotations, marks.updateFailureMessage),
+    lastUpdate: own(annotations, marks.lastUpdate),
+    rejectedResults: parseCount(own(annotations, marks.rejectedResults)),
+  };
+}
+
+type Texts = Readonly<Record<string, string>>;
+
+const has = (texts: Texts, key: string): boolean => own(texts, key) !== undefined;
+
+const parseCount = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0);
+
+function readResults(labels: Texts): readonly Result[] {
+  const value = own(labels, marks.updateResult)?.toLowerCase();
+  const found: Result[] = [];
+  if (value === 'successful' || has(labels, marks.updateSuccessful)) found.push('successful');
+  if (value === 'failed' || has(labels, marks.updateFailed)) found.push('failed');
+  return found;
+}
+
+const none: Texts = {};
+
+export const labelsOf = (node: Node): Texts => node.metadata?.labels ?? none;

@@ -1,0 +1,111 @@
+import type { Node } from '@gardener-inplace/api';
+import { type PatchWrite, strategicPatch } from '../objects/write.js';
+import { attemptPatch, resultPatch } from './agent.js';
+import { decodeNode, isOrderOfOthers, isRunOver } from './decode.js';
+import { type EncodeContext, encodeEffects } from './encode.js';
+import type { Claim, NodeMarks } from './marks.js';
+import { type NodePatch, nodePatch } from './patch.js';
+import type { Phase } from './phase.js';
+import { type Effect, type NodeEvent, possibleTransitions, type Transition } from './transitions.js';
+
+/** The result of `transitionNode`. */
+export type NodeTransition =
+  | {
+      /** Whether the event can happen to the node. */
+      readonly ok: true;
+      /** The phase after the patches. */
+      readonly phase: Phase;
+      /**
+       * What to send, in order; stop at the first failure. Each has its `type`, `subresource` and `body`. There is none if the node
+       * already has the marks, and there are two if both its status and its cordon change. The first conflicts if the node has changed
+       * since it was read. The second has no precondition.
+       */
+      readonly patches: readonly PatchWrite[];
+      /** A copy of the node with the patches applied. It keeps the old resourceVersion, so go on with the server's answer if you have one. */
+      readonly node: Node;
+    }
+  | {
+      readonly ok: false;
+      /** Why there is nothing to send. `allowed` lists the events of the node's phase. */
+      readonly error: {
+        readonly code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY';
+        readonly detail: string;
+        readonly help: string;
+        readonly allowed: readonly NodeEvent[];
+      };
+    };
+
+interface Context extends Pick<EncodeContext, 'vocabulary' | 'owner' | 'now' | 'message'> {
+  readonly target?: string | undefined;
+}
+
+/** The rows of Gardener's own programs describe what they write. Of the other rows, phase and event select at most one. */
+const isOurs = ({ by }: Transition): boolean => by === 'orchestrator' || by === 'agent' || by === 'user';
+
+export function transitionNode(node: Node, event: NodeEvent, context: Context): NodeTransition {
+  const { phase: from, marks: found } = decodeNode(node);
+  const rows = possibleTransitions(from).filter(isOurs);
+  const allowed = rows.map(({ on }) => on);
+  const refuse = (code: 'EVENT_NOT_ALLOWED' | 'MARKS_IN_THE_WAY', detail: string, help: string): NodeTransition => ({
+    ok: false,
+    error: { code, detail: `node ${node.metadata?.name} ${detail}`, help, allowed },
+  });
+  const row = rows.find(({ on }) => on === event);
+  if (row === undefined) return refuse('EVENT_NOT_ALLOWED', `is ${from}, where ${event} cannot happen`, `use one of ${allowed.join(', ')}`);
+
+  const patches = row.by === 'agent' ? [agentPatch(node, found, event, context)] : markPatches(node, found, row, context);
+  const next = patches.reduce<Node>((each, { body }) => strategicPatch(each, body), node);
+  const { phase } = decodeNode(next);
+  // An agent that never ended its attempt at this target is still updating.
+  if (phase === row.to || (phase === 'Updating' && row.to === 'Ready'))
+    return { ok: true, phase, patches: patches.map((patch) => nodePatch(node, patch)), node: next };
+  return refuse('MARKS_IN_THE_WAY', `would be ${phase} instead of ${row.to} after ${event}`, helpFor(event, found));
+}
+
+function helpFor(event: NodeEvent, found: NodeMarks): string {
+  if (event === 'drained' && isRunOver(found)) return 'its last attempt has ended, so send run-over first';
+  if (event === 'attempt-started') return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
+  return 'remove the marks of the earlier update; decodeNode and lint show them';
+}
+
+/** What a user writes beyond the effects in the table. */
+const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
+  'user-selected': ['add selected'],
+  'user-unselected': ['remove selected'],
+  'drain-requested': ['add selected'],
+  'result-removed': ['remove result', 'close gate'],
+};
+
+function markPatches(node: Node, found: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
+  const effects = [...row.then, ...(userEffects[row.on] ?? [])];
+  const values: EncodeContext = {
+    ...context,
+    ...(effects.includes('claim') && { claim: claimOf(found, row.on, context) }),
+    keepsSelection: row.from === 'Selected',
+  };
+  const first = encodeEffects(node, found, effects, values);
+  if (first?.subresource === undefined) return first === undefined ? [] : [first];
+  // The status subresource drops the spec. The second patch cannot know the resourceVersion that the first will cause.
+  const { resourceVersion: _, ...metadata } = node.metadata ?? {};
+  const cordons = effects.filter((effect) => effect === 'cordon' || effect === 'uncordon');
+  const second = encodeEffects({ ...node, metadata }, found, cordons, values);
+  return second !== undefined && 'spec' in second.body ? [first, second] : [first];
+}
+
+function claimOf(found: NodeMarks, event: NodeEvent, { now, target = found.claim?.target }: Context): Claim {
+  if (target === undefined) throw new TypeError(`transitionNode: the option "target" is required for ${event}, because the node has none.`);
+  if (event !== 'taken-over') return { target, since: now };
+  // Another claim, or a newer one, would cancel the ready mark of the previous orchestrator.
+  return found.claim ?? { target, since: (isOrderOfOthers(found) ? found.reasonSince : undefined) ?? now };
+}
+
+function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Context): NodePatch {
+  const { now, vocabulary, message = 'The update failed' } = context;
+  // A result belongs to the attempt that is running, even if the node has been given another target since.
+  const running = event !== 'attempt-started' && found.attempt?.ended === undefined ? found.attempt : undefined;
+  const target = context.target ?? running?.target ?? found.claim?.target;
+  const begun = { bootID: node.status?.nodeInfo?.bootID || 'unknown', started: now, ...running, ...(target !== undefined && { target }) };
+  if (event === 'attempt-started') return { subresource: undefined, body: attemptPatch(node, begun) };
+  const result = event === 'update-failed' ? 'failed' : 'successful';
+  return { subresource: undefined, body: resultPatch(node, vocabulary, { result, attempt: { ...begun, ended: now }, message }) };
+}

@@ -1,0 +1,86 @@
+// Objects from outside are checked once, on arrival.
+import type { Input, Node, ObjectMeta } from '@gardener-inplace/api';
+import { flag, integer, limit, list, map, object, readAs, type Reading, type Shape, text, time } from './shape.js';
+
+export const metadata = object({
+  name: text,
+  namespace: text,
+  uid: text,
+  resourceVersion: text,
+  generation: integer,
+  creationTimestamp: text,
+  deletionTimestamp: text,
+  deletionGracePeriodSeconds: integer,
+  finalizers: list(text),
+  labels: map(text),
+  annotations: map(text),
+  ownerReferences: list(object({ apiVersion: text, kind: text, name: text, uid: text, controller: flag })),
+});
+
+export const conditions = list(
+  object(
+    {
+      type: text,
+      status: text,
+      reason: text,
+      message: text,
+      lastTransitionTime: text,
+      lastUpdateTime: text,
+      lastHeartbeatTime: time,
+      lastProbeTime: time,
+    },
+    ['type'],
+  ),
+);
+
+/** The fields of a Node that decisions read. */
+export const nodeShape = object({
+  metadata,
+  spec: object({
+    providerID: text,
+    unschedulable: flag,
+    taints: list(object({ key: text, value: text, effect: text, timeAdded: time })),
+  }),
+  status: object({
+    conditions,
+    allocatable: map(limit),
+    nodeInfo: object({ kubeletVersion: text, osImage: text, kernelVersion: text, systemUUID: text }),
+    volumesAttached: list(object({ name: text, devicePath: text }, ['name'])),
+    volumesInUse: list(text),
+    declaredFeatures: list(text),
+  }),
+});
+
+/** The kinds that `readObject` takes. */
+type Kind = 'MachineDeployment' | 'MachineSet' | 'Machine' | 'Node' | 'Pod' | 'PodDisruptionBudget';
+
+/** JSON cannot forge a symbol, and the ESM and CommonJS builds share a registered one. */
+export const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-object');
+
+/** The result of `readObject` in `@gardener-inplace/rollout/reading`. */
+export interface CheckedObject<T> extends Reading<T> {
+  readonly [checkedAs]: Kind;
+  /** The readable metadata. It is there even if the object as a whole is unreadable, so a cache can always file it. */
+  readonly metadata: ObjectMeta;
+}
+
+/** An object as a client provides it, or one that `readObject` has already checked. */
+export type ObjectInput<T> = Input<T> | CheckedObject<T>;
+
+const checkedKindOf = (found: unknown): string | undefined => (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
+
+export function readingOf<T>(kind: Kind, shape: Shape, found: unknown): Reading<T> {
+  if (found === undefined || found === null)
+    return { value: undefined, problems: [{ path: '', detail: 'expected an object, found nothing' }] };
+  const checked = checkedKindOf(found);
+  if (checked === undefined) return readAs(found, shape);
+  if (checked !== kind) throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
+  return found as Reading<T>;
+}
+
+export const readableMetadata = (found: unknown): ObjectMeta =>
+  readAs<ObjectMeta>((found as { readonly metadata?: unknown } | undefined)?.metadata, metadata).value ?? {};
+
+/** For exported functions: a node that cannot be read at all counts as an empty one. */
+export const readableNode = (found: ObjectInput<Node>): Node =>
+  readingOf<Node>('Node', nodeShape, found).value ?? { metadata: readableMetadata(found) };

@@ -1,0 +1,61 @@
+import { type InPlacePool, type Node, orderVersions } from '@gardener-inplace/api';
+import { fnv32a, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
+import { readMarks } from '../node/marks.js';
+
+/** Which InPlacePools a node obeys. */
+export interface Assignment {
+  /** Undefined unless exactly one pool selects the node. */
+  readonly pool: InPlacePool | undefined;
+  /** Names the pool, its target and its commands. Reports, staging and claims count only for this value. Set with `pool`. */
+  readonly revision: string | undefined;
+  /** Whether the node is claimed for this revision. An agent starts only then, and only once `readiness` says so. */
+  readonly isClaimed: boolean;
+  /** The names of all pools that select the node, sorted. */
+  readonly selectedBy: readonly string[];
+  /**
+   * The pools that the node takes commands from, sorted by name. Pools that name different Kubernetes versions for it are left out. Pass one
+   * of them alone for its `revision`.
+   */
+  readonly obeyed?: readonly InPlacePool[];
+}
+
+/**
+ * The InPlacePools that a node takes its commands from. Agent and controller must agree on this, so both ask here.
+ *
+ * @param pools every InPlacePool of the cluster, checked against the schema
+ * @example const { pool, revision } = assignmentOf(node, pools);
+ */
+export function assignmentOf(node: Node, pools: readonly InPlacePool[]): Assignment {
+  const found = pools.filter((pool) => selectsNode(pool, node));
+  const pool = found.length === 1 ? found[0] : undefined;
+  const revision = pool && revisionOf(pool);
+  const isClaimed = revision !== undefined && parseTarget(readMarks(node).claim?.target)?.revision === revision;
+  return { pool, revision, isClaimed, selectedBy: found.map(nameOf).sort(), obeyed: withoutConflicts(found) };
+}
+
+/** @param pools those that select one node */
+export function withoutConflicts(pools: readonly InPlacePool[]): readonly InPlacePool[] {
+  if (pools.length < 2) return pools;
+  const [first = '', ...others] = pools.flatMap(({ spec }) => spec.kubernetesVersion ?? []);
+  const agree = others.map((version) => orderVersions(version, first)).every((order) => order.ok && order.value === 0);
+  return pools.filter(({ spec }) => agree || spec.kubernetesVersion === undefined).sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+}
+
+/** What names an InPlacePool on its candidates, and begins its revisions and targets. */
+export const poolId = (name: string): string => `pool:${name}`;
+
+/** Changes with whatever changes the work on the host. */
+export function revisionOf(pool: InPlacePool): string {
+  const { target = '', kubernetesVersion = '', upToDate, prepare = [], apply = [], reboot = 'Never' } = pool.spec;
+  const work = JSON.stringify([target, kubernetesVersion, upToDate, prepare, apply, reboot]);
+  return `${poolId(nameOf(pool))}:${fnv32a(work).toString(36)}`;
+}
+
+/** A node may need the same commands again next week. Each such rollout is a round, with canaries of its own. */
+export const formatTarget = (revision: string, round: number): string => `${revision}:${round}`;
+
+/** Undefined for the target of another kind of pool. */
+export function parseTarget(target: string | undefined) {
+  const [, revision, pool, round] = /^(pool:([^:]+):\w+):(\d{1,9})$/.exec(target ?? '') ?? [];
+  return revision === undefined || pool === undefined ? undefined : { revision, pool, round: Number(round) };
+}

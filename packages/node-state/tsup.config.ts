@@ -1,0 +1,4 @@
+import { defineConfig } from 'tsup';
+import { pure } from '../../tsup.base.ts';
+
+export default defineConfig({ ...pure, entry: ['src/index.ts', 'src/agent.ts', 'src/marks.ts', 'src/diagrams.ts', 'src/internal.ts'] });

@@ -1,0 +1,128 @@
+import { resources } from '@gardener-inplace/api';
+import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
+import { hasDrainLimit, isFailing } from '../drain/force.js';
+import { podsToDrain } from '../drain/pods.js';
+import { isUpdatedByGardenlet } from '../node/other-programs.js';
+import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
+import type { Decision, Write } from '../objects/write.js';
+import { withRecorded } from '../policy/actions.js';
+import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
+import { rulesOf } from '../policy/rules.js';
+import { mayTry, updatesAround } from './gates/budgets.js';
+import { recordedActions } from './gates/calls/calls.js';
+import { candidatesOf, startsOf } from './gates/candidates.js';
+import { controlPlaneOf } from './gates/control-plane.js';
+import { obstacleOf, poolBlocker } from './gates/gates.js';
+import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
+import { awayNodes } from './gates/neighbours.js';
+import { setbacksOf } from './gates/setbacks.js';
+import { automatic, type RolloutNode } from './node.js';
+import { drainStartOf, hasSlot } from './observe/nodes.js';
+import type { ClusterFacts, Driver, Pool, RolloutContext } from './types.js';
+
+/** The one way into the core: joins what a driver knows with the policy. The costly parts are computed when they are first asked for. */
+export function createRollout<N extends RolloutNode, D extends Driver<N>>(
+  pool: Pool<N>,
+  driver: D,
+  policy: ResolvedPolicy,
+  now: string,
+): RolloutContext<N, D> {
+  const rollout: RolloutContext<N, D> = {
+    ...pool,
+    driver,
+    policy,
+    now,
+    rules: lazy(() => rulesOf(scheduleOf(rollout))),
+    targets: lazy(() => driver.followTargets(rollout.rules())),
+    isMeltdown: isMeltdown(pool.nodes, driver.limit),
+    silenceOn: silenceIn(pool),
+    disruptions: driver.disruptions,
+    away: lazy(() => awayNodes(rollout)),
+    controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
+    updatesAround: lazy(() => updatesAround(pool)),
+    obstacleOf: memoized((each) => obstacleOf(rollout, each)),
+    mayTry: lazy(() => mayTry(rollout)),
+    setbacks: lazy(() => setbacksOf(rollout)),
+    unplaced: lazy(() =>
+      podsToDrain([...(pool.cluster.pods ?? []), ...(pool.cluster.otherPods ?? [])].filter(({ spec }) => !spec?.nodeName)),
+    ),
+    candidates: lazy(() => candidatesOf(rollout)),
+    halt: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
+    starts: lazy(() => startsOf(rollout)),
+  };
+  return rollout;
+}
+
+function scheduleOf({ policy, isAuto, size, record, cluster, driver }: RolloutContext): PoolPolicy {
+  // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
+  const stated = cluster.answers === undefined && !driver.recordsAll ? withRecorded(policy, recordedActions(record?.progress)) : policy;
+  if (!isAuto) return withoutIgnored(stated, 'by-hand');
+  return stated.failureBudget === undefined ? stated : { ...stated, failureBudget: resolveLimit(stated.failureBudget, size) };
+}
+
+/** The evictions of a pool. `known` is what the driver knows better. */
+export function disruptionsOfPool(
+  pool: Pool,
+  policy: ResolvedPolicy,
+  rolloutStart: number | undefined,
+  known: Partial<DisruptionFacts> = {},
+): Disruptions {
+  const { nodes, otherNodes, budgets = [], volumes, awayElsewhere = [], otherPods = [] } = pool.cluster;
+  const members = new Map(budgets.length === 0 ? [] : pool.nodes.map((each) => [each.name, each]));
+  const elsewhere = indexPods(otherPods);
+  const draining = [...members.values()].filter(
+    (each) => hasSlot(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
+  );
+  const { onDrainTimeout, drainDespiteImpossibleBudgets: chosen } = policy;
+  // A drain that cannot be called off ends by force, whatever the policy says.
+  const overridden = onDrainTimeout === 'force' || ((onDrainTimeout === undefined || known.canGiveBack !== false) && chosen);
+  return disruptionsOf({
+    nodes,
+    otherNodes: otherNodes && (() => otherNodes),
+    podsOn: (name) => (members.has(name) || elsewhere(name).length === 0 ? pool.podsOn(name) : elsewhere(name)),
+    podSelector: policy.drainPodSelector,
+    budgets,
+    volumes,
+    drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
+    hasLimit: (name) => members.has(name) && (hasDrainLimit(policy, members.get(name)!.settings) || isFailing(members.get(name)!.node)),
+    draining: [...draining.map(({ name }) => name), ...awayElsewhere],
+    override: { budgets: overridden, rolloutStart },
+    canGiveBack: true,
+    ...known,
+  });
+}
+
+/** Deadlines are minutes and hours, so this is often enough to notice them. */
+const pollMilliseconds = 15_000;
+
+/**
+ * When to plan again even if nothing changes, in milliseconds.
+ *
+ * @param isBusy whether a deadline may be running
+ */
+export function requeueDelay({ pods = [], evictions }: ClusterFacts, isBusy: boolean, now: string): number | undefined {
+  const retries = pods.flatMap(({ metadata }) => {
+    const wait = Date.parse(own(evictions, metadata?.uid ?? '')?.retryAt ?? '') - Date.parse(now);
+    // The last plan acted on a time that has passed.
+    return wait > 0 ? [wait] : [];
+  });
+  const waits = [...retries, ...(isBusy ? [pollMilliseconds] : [])];
+  return waits.length === 0 ? undefined : Math.min(...waits);
+}
+
+/**
+ * Leaves out the decisions about nodes that gardenlet updates or that refuse writes, and those that write to an object which an earlier
+ * decision writes to: their precondition would fail. Closing an unused slot is tried on any node, since nothing else frees it.
+ */
+export function compatible({ cluster }: Pool, decisions: readonly Decision[]): readonly Decision[] {
+  const leftAlone = new Set(cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
+  const keyOf = ({ resource, object }: Write): string => `${resource.plural}/${object.namespace ?? ''}/${object.name}`;
+  const written = new Set<string>();
+  const refusing = new Set(Object.keys(cluster.unwritable ?? {}).map((name) => `${resources.nodes.plural}//${name}`));
+  return decisions.filter(({ kind, subject, writes }) => {
+    const keys = writes.filter(({ verb }) => !verb.startsWith('check-')).map(keyOf);
+    if (leftAlone.has(subject) || keys.some((key) => written.has(key) || (kind !== 'record' && refusing.has(key)))) return false;
+    for (const key of keys) written.add(key);
+    return true;
+  });
+}

@@ -1,0 +1,161 @@
+import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
+import type { DisruptionFacts } from '../../drain/disruptions.js';
+import { lastUpdateTimes } from '../../node/history.js';
+import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import { reasons } from '../../objects/reasons.js';
+import { day } from '../../objects/time.js';
+import { startInput } from '../gates/candidates.js';
+import { obstacleOf, poolBlocker } from '../gates/gates.js';
+import { minReadyWait } from '../gates/limit.js';
+import { setbackBlocker } from '../gates/setbacks.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { failureReason } from '../status/reasons.js';
+import type { UpdateContext } from '../steps/driver.js';
+import { isOutdatedClaim } from '../steps/update.js';
+import type { RolloutContext, StartInput } from '../types.js';
+import { recovered } from './assumptions.js';
+
+/** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */
+export interface ForecastGroup {
+  readonly size: number;
+  /** How many nodes it has beyond `size` during the rollout. No update starts before they are up. */
+  readonly surge: number;
+  /** New nodes that are on their way. They need no update, and arrive after the time for one node. */
+  readonly joining: number;
+  /** Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes use it up. */
+  readonly limit?: { readonly maxUnavailable: number; readonly usedUp: (limit: number, away: readonly string[]) => Blocker } | undefined;
+}
+
+/** A node at the start of a forecast. */
+export interface ForecastNode extends RolloutNode {
+  /** Default: one group for the whole pool. */
+  readonly group?: ForecastGroup | undefined;
+  /** Why it never starts, or never finishes if it is updating. Leave holds and disruption budgets to the forecast. */
+  readonly obstacle?: Blocker | undefined;
+  /** It is out of service, and an update does not change that. */
+  readonly isDown?: boolean | undefined;
+  /** It waits, and does not start now. */
+  readonly isBlocked?: boolean | undefined;
+  /** It already runs the configuration of the target, so its update needs a slot but no time. */
+  readonly isApplied?: boolean | undefined;
+  /**
+   * How far an updating node is. `granted`: its update begins now. `draining`: it is given back if its pods cannot leave. `over`: it only
+   * has to be released. Default: it is under way.
+   */
+  readonly stage?: 'granted' | 'draining' | 'over' | undefined;
+  /** Set if that update is for a former target, so that the node waits for another afterwards. */
+  readonly again?: Pick<ForecastNode, 'obstacle'> | undefined;
+  /** When that update began, RFC 3339. Default: as in `progress`. */
+  readonly since?: string | undefined;
+  /** How long it still counts as away after an update, and until when (RFC 3339) it does after the last one. */
+  readonly minReadySeconds?: number | undefined;
+  readonly awayUntil?: string | undefined;
+}
+
+/** What a driver tells the forecast about its pool. */
+export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 'admit' | 'isBlocked' | 'now'> {
+  readonly nodes: readonly ForecastNode[];
+  readonly maxUnavailable: number;
+  /** Needed only if the nodes have groups. */
+  readonly groups?: readonly ForecastGroup[] | undefined;
+  /** Why no update starts: for good, or until its `until`. */
+  readonly stop?: Blocker | undefined;
+  /** A budget that is used up stays so. See `recovered`. */
+  readonly budgets?: readonly PodDisruptionBudget[] | undefined;
+  /** What drains depend on beside pods and budgets. */
+  readonly drains?: DisruptionFacts;
+  /** Milliseconds that the finished updates took. Default: as in `progress`. */
+  readonly durations?: readonly number[] | undefined;
+}
+
+/** The pool gate that only a person opens. The forecast works out the others as it goes. */
+export function lastingStop(rollout: RolloutContext): Blocker | undefined {
+  const found = poolBlocker({ ...rollout, nodes: rollout.nodes.filter((each) => !isRetried(each)) }, []);
+  return [found, poolBlocker(rollout, undefined)].find((each) => each !== undefined && each.code !== 'MANUAL' && needsPerson(each));
+}
+
+/**
+ * The input for a driver that claims and drains nodes. `simulate('caller', forecastInput(rollout), assumptions)` is its whole forecast,
+ * unless it has groups.
+ */
+export function forecastInput<N extends RolloutNode>(
+  rollout: UpdateContext<N>,
+  factsOf: (each: N) => Partial<ForecastNode> = () => ({}),
+): ForecastInput {
+  const { driver, nodes, cluster } = rollout;
+  const { isNewRollout, changing } = rollout.targets();
+  // A budget that was used up before the rollout began is not expected to recover.
+  const hasBegun = nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
+  return {
+    ...startInput(rollout),
+    nodes: nodes.flatMap((each) => (each.state === 'leaving' ? [] : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) })),
+    maxUnavailable: driver.limit.maxUnavailable,
+    stop: lastingStop(rollout) ?? changing?.blocker,
+    isNewRollout: isNewRollout ?? changing?.blocker?.until !== undefined,
+    pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
+    budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
+    drains: rollout.disruptions.facts,
+    durations: measuredDurations(rollout),
+  };
+}
+
+const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
+
+function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
+  const { policy } = rollout;
+  const { node, marks: found, phase, settings, state } = each;
+  const isCordoned =
+    node.spec?.unschedulable === true &&
+    found.cordonOwner !== policy.owner &&
+    (!holdsSlot(phase) || found.claim !== undefined) &&
+    !isCordonOfMachineController(found);
+  const facts = {
+    isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(each) === 'wanted',
+    isDown: state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
+    minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
+    awayUntil: minReadyWait(rollout, each)?.until,
+  };
+  if (state === 'waiting') return { ...facts, obstacle: lastingObstacle(rollout, each) };
+  if (isRetried(each)) return { ...facts, state: 'updating', stage: 'granted' };
+  return { ...facts, ...(state === 'failed' ? { obstacle: failureReason(each.name, found.failureMessage) } : updateFacts(rollout, each)) };
+}
+
+/** A failed node is tried again for a new target. */
+const isRetried = (each: RolloutNode): boolean => each.phase === 'Failed' && !isByPerson(each) && !each.isPaused && isOutdatedClaim(each);
+
+function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
+  const { marks: found, phase, isUpdated } = each;
+  const since = found.claim?.since ?? found.reasonSince;
+  if (!holdsSlot(phase))
+    return isUpdated ? { stage: 'over' } : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+  // A drain is called off if the pool has returned to the node's version.
+  if (phase === 'Draining') return isUpdated && found.claim?.target !== each.target ? { stage: 'over' } : { stage: 'draining', since };
+  const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
+  if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
+  if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
+  const obstacle = isByPerson(each) ? reasons.manual : lastingObstacle(rollout, each);
+  return { since, stage: success && 'over', again: isOutdatedClaim(each) ? { obstacle } : undefined };
+}
+
+/** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
+export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const setback = setbackBlocker(rollout, each);
+  const found = rollout.obstacleOf(each) ?? (setback?.until === undefined ? setback : undefined);
+  const obstacle =
+    found?.code === 'HELD' && found.until !== undefined && !isByPerson(each) ? obstacleOf({ ...rollout, now: found.until }, each) : found;
+  if (each.isPaused && each.phase === 'Idle') return reasons.paused;
+  if (obstacle !== undefined || !isByPerson(each)) return obstacle;
+  if (rollout.isPaused) return reasons.paused;
+  // A person may select a node that is not ready, but it does not come back.
+  return !each.marks.selected ? reasons.manual : each.isReady ? undefined : reasons.notReady;
+}
+
+/** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
+const measuredDurations = ({ record, nodes }: RolloutContext): readonly number[] =>
+  (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
+  nodes
+    .flatMap(({ isUpdated, phase, marks: found }) => (isUpdated && phase === 'Idle' ? (lastUpdateTimes(found) ?? []) : []))
+    .map(({ begun, ended }) => ended - begun)
+    .filter((duration) => duration > 0 && duration < day);

@@ -1,0 +1,145 @@
+// When disruption budgets keep a drain from beginning. A closed budget alone does not: many operators open theirs only during the drain.
+import type { Node } from '@gardener-inplace/api';
+import { drainNoteOf } from '@gardener-inplace/node-state/internal';
+import { causeOf, exhaustedSince, isUnready, lastingRefusal } from '../../drain/budgets.js';
+import type { Eviction } from '../../drain/evictions.js';
+import { hasDrainLimit } from '../../drain/force.js';
+import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { lastUpdateTimes, refusalOf, updateTimes } from '../../node/history.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { controllerOf, listed, memoized } from '../../objects/helpers.js';
+import { isoTime, minute } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
+import { setbackBlocker, unplacedPod } from './setbacks.js';
+
+export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  if (each.settings.isDrainForced === true) return undefined;
+  const waiting = futile(rollout, each) ?? setbackBlocker(rollout, each) ?? usedByUpdates(rollout, each) ?? awaitsRoom(rollout, each);
+  if (waiting !== undefined) return waiting;
+  const last = goesLast(rollout, each);
+  if (last !== undefined) return rollout.mayTry() ? undefined : last;
+  const short = rollout.disruptions.short(each.name);
+  const why = 'does not allow all the pods that are tied to the node to leave now';
+  return short && blocked('BUDGET_IN_USE', `pod ${short.pod}: its disruption budget ${short.budget} ${why}`);
+}
+
+/**
+ * A drain that plainly cannot end. One that is left to machine-controller-manager must be able to begin right away, because that deletes
+ * what it cannot evict. A conductor's stated timeout has never been meant for a budget that was used up before the drain.
+ */
+function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const { canGiveBack } = disruptions.facts;
+  const needsRoom = !canGiveBack || (each.selection === 'handed-over' && hasDrainLimit(policy, each.settings));
+  for (const eviction of disruptions.on(each.name)) {
+    const { blocker, deadlock } = eviction;
+    const standing = canGiveBack && deadlock === undefined ? undefined : disruptions.standing(eviction);
+    if (standing !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(standing), standing);
+    if (needsRoom && blocker?.code === 'BUDGET_USED_UP')
+      return blocked('BUDGET_IN_USE', causeOf(blocker), outlastsUpdates(eviction) ? blocker : {});
+  }
+  return undefined;
+}
+
+/** Whether a budget that is used up may still refuse the pod once the running updates are over. */
+const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
+  blocker?.code === 'BUDGET_USED_UP' && (isUnready(pod) || budgets.some(lastingRefusal));
+
+/** How long after an update its evicted pods may take to become ready again. */
+const recoveryMilliseconds = 30 * minute;
+
+/** A node whose budgets our own updates use up waits uncordoned. */
+function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { name }: RolloutNode): Blocker | undefined {
+  const short = disruptions.short(name);
+  if (short === undefined) return undefined;
+  const { running, endedAfter } = updatesAround();
+  if (running.length > 0) {
+    const cause = `its disruption budget ${short.budget} has no room while these nodes are updated: ${listed(running, 5)}`;
+    const lasting = disruptions.on(name).find(outlastsUpdates)?.blocker;
+    return blocked('BUDGET_IN_USE', lasting === undefined ? `pod ${short.pod}: ${cause}` : causeOf(lasting), lasting);
+  }
+  // Pods that are tied to a node start only once it is released, so an update uses their budget for longer than it holds its slot.
+  for (const { blocker, budgets } of disruptions.on(name)) {
+    if (blocker?.code !== 'BUDGET_USED_UP') continue;
+    const update = endedAfter(exhaustedSince(budgets[0]!) ?? '');
+    if (update === undefined || Date.parse(now) >= update.ended + recoveryMilliseconds) continue;
+    const until = isoTime(update.ended + recoveryMilliseconds);
+    const cause = `pod ${blocker.pod}: its disruption budget ${blocker.budgets[0]} has not recovered from the update of ${update.name}`;
+    return blocked('BUDGET_IN_USE', cause, { help: `the node waits at most until ${until}`, until });
+  }
+  return undefined;
+}
+
+/** A drain makes no room, so it could only wait too. Only replicas count: other pods may end by themselves behind the cordon. */
+function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) return undefined;
+  const found = rollout.disruptions
+    .on(name)
+    .find((eviction) => controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedPod(rollout, eviction));
+  const help = 'add a node or make room for that pod';
+  return (
+    found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}, and no node has room for pod ${unplacedPod(rollout, found)}`, { help })
+  );
+}
+
+export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
+  // A failed node keeps its slot until a person acts, so it is not waited for.
+  const idle = new Set(
+    nodes
+      .filter(({ state, phase }) => state === 'failed' || phase === 'Failed' || (state === 'waiting' && phase === 'Candidate'))
+      .map(({ name }) => name),
+  );
+  const finished = nodes
+    .flatMap(({ name, phase, marks: found, startedAt }) => {
+      const times = phase === 'Idle' ? (updateTimes(found, startedAt) ?? lastUpdateTimes(found)) : undefined;
+      return times === undefined ? [] : [{ name, ...times }];
+    })
+    .sort((a, b) => b.ended - a.ended);
+  const covering = (time: number) => finished.find(({ begun, ended }) => time >= begun - clocksDifferByMilliseconds && time <= ended);
+  return {
+    running: [...[...slots.keys()].filter((name) => !idle.has(name)), ...(cluster.awayElsewhere ?? [])].sort(),
+    endedAfter: memoized((time) => covering(Date.parse(time))),
+  };
+}
+
+/** Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier drain of the node may well be repeated. */
+export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { name, node, settings }: RolloutNode): Blocker | undefined {
+  if (settings.isDrainForced === true) return undefined;
+  const last = 'the drain is tried when no other node can go';
+  for (const eviction of disruptions.on(name)) {
+    const isTried = eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
+    const found = isTried ? eviction.blocker : eviction.blocker && disruptions.standing(eviction);
+    if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; ${last}`, found);
+  }
+  const { count = 0, reason } = refusalOf(node) ?? {};
+  const isLikely = count > 1 || (count === 1 && setbacks().some((each) => each.name === name));
+  return isLikely ? blocked('BUDGET_IN_USE', `given back before (${reason})`, { help: last }) : undefined;
+}
+
+/** Such nodes go last and alone: two drains may each need the other's node, and a node that can go soon should not wait for hours. */
+export function mayTry(rollout: RolloutContext): boolean {
+  const isAboutToGo = (each: RolloutNode): boolean =>
+    rollout.disruptions.on(each.name).every((eviction) => rollout.disruptions.standing(eviction) === undefined) &&
+    usedByUpdates(rollout, each)?.until !== undefined;
+  const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
+  return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));
+}
+
+/** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */
+export function* fitting(rollout: RolloutContext, nodes: readonly RolloutNode[], take: (each: RolloutNode) => boolean): Iterable<Node> {
+  const reservations = rollout.disruptions.reservations();
+  const ranked = nodes.map((each) => {
+    const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
+    // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is nearly empty, and gets one turn ahead.
+    const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;
+    return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
+  });
+  let isFirst = true;
+  for (const { each, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
+    // The first has been checked already, and may be forced.
+    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each)) continue;
+    reservations.reserve(each.name);
+    isFirst = false;
+    yield each.node;
+  }
+}

@@ -1,0 +1,159 @@
+import type { Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { isUpdatedByGardenlet } from '../../node/other-programs.js';
+import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import { lazy, nameOf, own } from '../../objects/helpers.js';
+import { needsHistory } from '../../policy/rules.js';
+import { automatic, isByPerson, type RolloutNode } from '../node.js';
+import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
+import { noProgress, type RolloutProgress } from '../record/progress.js';
+import type { Starts } from '../outcome.js';
+import type { NodeGroup, Pool, RolloutContext, StartInput } from '../types.js';
+import { budgetBlocker, fitting } from './budgets.js';
+import { closedNames } from './closing.js';
+import { controlPlaneGate } from './control-plane.js';
+import { poolBlocker } from './gates.js';
+import { groupOf, minReadyWaits, slotHolders } from './limit.js';
+import { decideStarts, startContext } from './starts.js';
+
+/** Whether the node waits for a slot. A person's node does so once it is selected. */
+const isInLine = (rollout: RolloutContext, each: RolloutNode): boolean =>
+  rollout.driver.isInLine?.(each) ??
+  ((each.phase === 'Selected' || (each.phase === 'Candidate' && !isByPerson(each))) && needsSlot(rollout, each));
+
+/** What keeps a waiting node back, whatever the pool and the policy say. */
+export const nodeBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
+  rollout.obstacleOf(each) ?? budgetBlocker(rollout, each);
+
+export const candidatesOf = <N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] =>
+  rollout.nodes.filter((each) => isInLine(rollout, each) && nodeBlocker(rollout, each) === undefined);
+
+/** For a node that has its slot already. Nodes that start now count as away. */
+export const controlPlaneBlocker = ({ controlPlane, starts }: RolloutContext, { node }: RolloutNode): Blocker | undefined =>
+  isControlPlaneNode(node) ? controlPlaneGate({ controlPlane: controlPlane() }, starts().progress?.tracked ?? [])(node) : undefined;
+
+/** What a rollout and its forecast have in common. */
+export function startInput(rollout: RolloutContext) {
+  const { driver, cluster, setAside } = rollout;
+  const { progress, memory, isNewRollout, isTargetKnown = true } = rollout.targets();
+  return {
+    nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
+    rules: rollout.rules(),
+    progress,
+    memory,
+    isStanding: driver.isStanding,
+    podSelector: rollout.disruptions.facts.podSelector,
+    isNewRollout,
+    isTargetKnown,
+    shootInfo: cluster.shootInfo,
+    setAside,
+    controlPlane: rollout.controlPlane(),
+    removalOf: driver.removalOf,
+  } satisfies Partial<StartInput>;
+}
+
+/** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
+export function startsOf(rollout: RolloutContext): Starts {
+  const { driver, policy, now } = rollout;
+  const { pods = [], otherPods = [], replicas, answers, heartbeats, resourceSlices } = rollout.cluster;
+  const { targets, changing } = rollout.targets();
+  const [halt, candidates, waits] = [rollout.halt(), rollout.candidates(), minReadyWaits(rollout)];
+  const isHalted = (halt !== undefined && halt.code !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(rollout);
+  const free = isHalted ? -1 : Math.min(driver.limit.free, halt === undefined ? Infinity : 0);
+  const ours = automatic(candidates);
+  const open = ours.filter((each) => groupOf(rollout, each).free > 0 || isDownSinceUpdate(rollout, each));
+  const chosen = ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined ? [] : candidates.filter(isByPerson);
+  const passed = new Set([...open, ...chosen].map(({ node }) => node));
+  const surplus = lazy(() => surplusAmong(rollout, ours));
+  const rules = rollout.rules();
+  const input: StartInput = Object.assign(startInput(rollout), {
+    pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
+    freeSlots: free - waits.length,
+    freeForPeople:
+      chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
+    isBlocked: (node: Node) => !passed.has(node),
+    members: rollout.nodes,
+    heartbeats,
+    resourceSlices,
+    replicas,
+    answers,
+    staging: driver.staging,
+    missingCount: driver.missingCount,
+    deadlineOf: driver.deadlineOf,
+    admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) => admit(rollout, candidates, nodes, mayGo),
+    away: rollout.away(),
+    gates: driver.gates,
+    isSurplus: (node: Node) => surplus().has(node),
+    isStopped: halt !== undefined && needsPerson(halt),
+    restartsOpenNodes: driver.restartsOpenNodes ?? true,
+    now,
+  });
+  const result = decideStarts(startContext(input, rollout.podsOn));
+  const progress = result.progress && (driver.recordsAll || needsHistory(rules) ? result.progress : withoutHistory(result.progress, input));
+  const isMinReadyWait = (free > 0 && free <= waits.length) || (ours.length > 0 && open.length === 0);
+  return {
+    ...result,
+    blocker: changing?.blocker ?? result.blocker ?? (isMinReadyWait ? waits[0] : undefined),
+    requeueAt: changing?.blocker?.until ?? result.requeueAt,
+    progress: progress && { ...progress, targets, changingSince: changing?.since },
+  };
+}
+
+function surplusAmong(rollout: RolloutContext, candidates: readonly RolloutNode[]): ReadonlySet<Node> {
+  const busy = new Set(rollout.nodes.filter((each) => hasSlot(rollout, each)).map((each) => groupOf(rollout, each)));
+  const isFull = (group: NodeGroup): boolean => group.remaining <= 0 && !busy.has(group);
+  return new Set(candidates.filter((each) => isFull(groupOf(rollout, each))).map(({ node }) => node));
+}
+
+/** Such a node counts against its group's limit already, and only its next update can bring it back. */
+const isDownSinceUpdate = (pool: Pool, each: RolloutNode): boolean => !each.isAvailable && isTracked(pool, each);
+
+/** A node that the last version left worse goes first, but becomes a candidate one plan later than those that were waiting. */
+const isWorseNodeDue = (pool: Pool): boolean =>
+  pool.nodes.some(
+    (each) =>
+      each.selection === 'ours' &&
+      each.phase === 'Idle' &&
+      !each.isUpdated &&
+      !each.isGoing &&
+      !each.isLeaving &&
+      !isUpdatedByGardenlet(each.node) &&
+      own(pool.cluster.unwritable, each.name) === undefined &&
+      isTracked(pool, each),
+  );
+
+/** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
+function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutProgress | undefined {
+  const { tracked, baselines, podHoldSince, closed, wasReady, broken, ill } = progress;
+  // Until its first node starts, a standing pool has the witnesses in its memory.
+  const witnesses = before.isStanding === true && before.progress === undefined ? undefined : (wasReady ?? broken ?? ill);
+  const isEmpty = (tracked ?? podHoldSince ?? closed ?? witnesses) === undefined;
+  return isEmpty ? undefined : { ...noProgress, tracked, baselines, podHoldSince, closed, wasReady, broken, ill };
+}
+
+function* admit(
+  rollout: RolloutContext,
+  candidates: readonly RolloutNode[],
+  ordered: readonly Node[],
+  mayGo = (_: Node): boolean => true,
+): Iterable<Node> {
+  const byNode = new Map(candidates.map((each) => [each.node, each]));
+  const nodes = ordered.map((node) => byNode.get(node)!);
+  if (nodes.some(isByPerson)) return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
+  const closed = closedNames(rollout.record?.progress, rollout.now);
+  // Nodes that already run the current configuration go last: the new one may not have been written yet.
+  const isLast = (each: RolloutNode): boolean => !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
+  const rooms = new Map<NodeGroup, NodeGroup>();
+  const takeRoom = (each: RolloutNode, isAllowed = mayGo): boolean => {
+    const group = groupOf(rollout, each);
+    const room = rooms.get(group) ?? group;
+    const left = { ...room, remaining: room.remaining - 1, free: room.free - (isDownSinceUpdate(rollout, each) ? 0 : 1) };
+    const fits = left.remaining >= 0 && left.free >= 0 && isAllowed(each.node);
+    if (fits) rooms.set(group, left);
+    return fits;
+  };
+  // A closed node that cannot start now still uses the limit of its group.
+  const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
+  for (const each of idle.length > 0 ? rollout.nodes : []) if (idle.includes(each.name) && each.isWorking) takeRoom(each, () => true);
+  yield* fitting(rollout, [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)], takeRoom);
+}

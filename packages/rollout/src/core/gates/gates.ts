@@ -1,0 +1,164 @@
+// Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
+// To add a gate, add its function to a list here and its code to objects/blocker-codes.ts.
+import type { Node } from '@gardener-inplace/api';
+import { readMarks } from '@gardener-inplace/node-state/internal';
+import { podsToDrain } from '../../drain/pods.js';
+import { holdBlocker } from '../../node/hold.js';
+import { isUpdatedByGardenlet } from '../../node/other-programs.js';
+import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { blocked, type Blocker, type BlockerCode, blockerOf } from '../../objects/blocker.js';
+import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
+import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { timestamp } from '../../objects/time.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { isByPerson, type RolloutNode, type Selector } from '../node.js';
+import { isTracked } from '../observe/nodes.js';
+import type { Observation } from '../observe/observe.js';
+import { setAsideBlocker } from '../record/set-aside.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { RolloutContext, StartContext } from '../types.js';
+import { firstOf, type Gate, type GateFacts } from './gate.js';
+import { failureBudgetSpent, noFreeSlot } from './limit.js';
+import { neighbourBlocker } from './neighbours.js';
+import { markCause, markedPod, markEnd } from './pod-marks.js';
+import {
+  canariesUnproven,
+  illNodes,
+  outsideWindow,
+  pauseBetweenWaves,
+  podsNotReady,
+  tooManyFailures,
+  trialRunning,
+  waveUpdating,
+} from './policy.js';
+import { stagingFailure } from './staging.js';
+
+interface NodeGateFacts extends GateFacts {
+  readonly policy: PoolPolicy;
+  readonly selection: Selector;
+  /** The record still follows its last update. */
+  readonly isTracked: boolean;
+}
+
+/** Why no further node of the pool is selected at the moment. */
+export type SelectionStop =
+  | 'UNREADABLE'
+  | 'PAUSED'
+  | 'FAILURE_BUDGET_SPENT'
+  | 'WAITING_FOR_SURGE'
+  | 'PODS_NOT_STARTING'
+  | 'NO_FREE_SLOT'
+  | 'POLICY'
+  | 'MANUAL'
+  | 'NOTHING_TO_SELECT';
+
+/** @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a person's selection is judged */
+type PoolGate = (rollout: RolloutContext, candidates: readonly RolloutNode[] | undefined) => Blocker<BlockerCode> | undefined;
+
+/** People set their own limits. */
+const unlessByPerson =
+  (gate: (rollout: RolloutContext, candidates: readonly RolloutNode[]) => ReturnType<PoolGate>): PoolGate =>
+  (rollout, candidates) =>
+    candidates && gate(rollout, candidates);
+
+/** 1. The state of the pool. */
+const poolGates: readonly PoolGate[] = [
+  ({ driver }) => driver.unreadable,
+  ({ isPaused }) => (isPaused ? reasons.paused : undefined),
+  unlessByPerson(({ isAuto }) => (isAuto ? undefined : reasons.manual)),
+  unlessByPerson(failureBudgetSpent),
+  unlessByPerson(({ driver }) => driver.prerequisite?.()),
+  unlessByPerson((_, candidates) => (candidates.length === 0 ? reasons.nothingToSelect : undefined)),
+  unlessByPerson(noFreeSlot),
+];
+
+/** 2. The rollout policy, which a person's selection skips. What needs a person comes first. */
+const policyGates: readonly ((seen: Observation) => BlockerOfPolicy | undefined)[] = [
+  tooManyFailures,
+  canariesUnproven,
+  trialRunning,
+  waveUpdating,
+  podsNotReady,
+  illNodes,
+  pauseBetweenWaves,
+  ({ context, progress }) => outsideWindow(context, progress),
+];
+
+/** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
+export const requestGate = (node: Node, { setAside, now }: Pick<StartContext, 'setAside' | 'now'>): BlockerOfPolicy | undefined =>
+  setAsideBlocker(setAside, nameOf(node)) ?? holdBlocker(node, now);
+
+/** 4. The state of the node. */
+const nodeGates: readonly Gate<NodeGateFacts>[] = [
+  (node) => (isUpdatedByGardenlet(node) ? { code: 'GARDENLET', cause: 'gardenlet updates this node itself' } : undefined),
+
+  (node) => {
+    const cause = whyBeingRemoved(node);
+    return cause === undefined ? undefined : { code: 'SCALED_DOWN', cause };
+  },
+
+  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all cordoned nodes alone.
+  (node, { selection, policy }) => {
+    const { skipForeignCordons, owner } = policy;
+    const isForeign = selection === 'ours' ? skipForeignCordons && readMarks(node).cordonOwner !== owner : selection === 'handed-over';
+    return isForeign && node.spec?.unschedulable === true
+      ? { code: 'FOREIGN_CORDON', cause: 'someone else cordoned the node', help: 'uncordon it to let it be updated' }
+      : undefined;
+  },
+
+  (node, { selection }) =>
+    selection === 'by-person' || isReady(node)
+      ? undefined
+      : { code: 'NOT_READY', cause: 'the node is not ready, so its agent cannot update it', help: 'repair or replace the node' },
+
+  // If the last update keeps its critical components from starting, only the next one helps.
+  (node, { selection, isTracked }) => {
+    const taint = selection === 'handed-over' && !isTracked ? startingTaint(node) : undefined;
+    return taint === undefined
+      ? undefined
+      : { code: 'NODE_TAINTED', cause: `the node is waiting for its critical components (${taint})`, help: 'it is updated once they run' };
+  },
+];
+
+// 5. The disruption budgets of its pods: budgets.ts.
+
+/** 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from `podHoldSince` on. */
+export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>
+  zone === undefined || zoneOf(node) === zone
+    ? undefined
+    : blocked('OTHER_ZONE_FIRST', `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`);
+
+export function podMarkGate(context: StartContext, node: Node, podHoldSince: string | undefined): BlockerOfPolicy | undefined {
+  if (markedPod(context, node) === undefined) return undefined;
+  const cause = markCause(context, node);
+  if (podHoldSince === undefined)
+    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the mark to change that' });
+  const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
+  if (context.time >= end) return undefined;
+  const until = timestamp(end);
+  return blocked('HELD_BY_POD', cause, { help: `the node waits for it to finish or lose the mark, until ${until} at most`, until });
+}
+
+export const poolBlocker: PoolGate = (rollout, candidates) => firstOf(poolGates, rollout, candidates);
+
+export const policyBlocker = (seen: Observation) => firstOf(policyGates, seen);
+
+/** Lists 3 and 4 for a waiting node. */
+export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const { driver, policy, cluster, podsOn, now } = rollout;
+  const { node, name, selection } = each;
+  const objection = driver.objection?.(each);
+  if (objection !== undefined) return blockerOf(objection);
+  const facts = { pods: podsOn(name), now, policy, selection, isTracked: selection === 'handed-over' && isTracked(rollout, each) };
+  const byCaller = () => neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
+  const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
+  const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
+  return found ?? (cause === undefined ? (silenceBlocker(rollout, each) ?? stagingFailure(node, facts)) : blockerOf(cause));
+}
+
+/** An update may have stopped the kubelet. The next one can repair that, and harms no pod if the node is empty. */
+export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const found = rollout.silenceOn(each.name);
+  const isRepair = () => isByPerson(each) || isTracked(rollout, each) || own(rollout.record?.progress?.ill, each.name) !== undefined;
+  return found && isRepair() && podsToDrain(rollout.podsOn(each.name)).length === 0 ? undefined : found;
+}

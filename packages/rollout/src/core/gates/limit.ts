@@ -1,0 +1,165 @@
+import { type IntOrString, type Node, resolveIntOrPercent } from '@gardener-inplace/api';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { isUnreachable } from '../../drain/force.js';
+import { isSilent } from '../../node/heartbeats.js';
+import { lastUpdateTimes } from '../../node/history.js';
+import { startingTaint } from '../../node/taints.js';
+import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
+import { countOf, findCondition, isReady, isTerminating, lazy, listed } from '../../objects/helpers.js';
+import { reasons } from '../../objects/reasons.js';
+import { timestamp } from '../../objects/time.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import type { RolloutNode } from '../node.js';
+import { hasSlot } from '../observe/nodes.js';
+import { isLeftOut } from '../record/set-aside.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
+
+/** The most nodes that may be away at once without Machines. The slots have to fit into an annotation. */
+export const maxSlots = 200;
+
+/** A limit in nodes. One that cannot be read counts as 0. */
+export function resolveLimit(value: IntOrString | undefined, total: number): number {
+  const resolved = resolveIntOrPercent(value ?? 0, total, 'down');
+  return resolved.ok ? Math.max(0, resolved.value) : 0;
+}
+
+/** The limit of a pool that has only the policy to go by. A percentage is rounded down, but not to zero: the pool would never move. */
+export function limitOfPolicy({ maxUnavailable = 1 }: PoolPolicy, size: number): number {
+  const atLeast = Number.parseInt(String(maxUnavailable), 10) > 0 ? 1 : 0;
+  return Math.min(Math.max(atLeast, resolveLimit(maxUnavailable, size)), maxSlots);
+}
+
+interface Counts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
+  /** Nodes that work or are set aside. */
+  readonly available: number;
+  /** How many nodes beyond `replicas` are wanted during the rollout, and how many are about to be deleted. Default: 0. */
+  readonly wantedSurge?: number;
+  readonly leaving?: number;
+}
+
+/** Nodes that are down or being updated use the limit up, and available surge adds to it. */
+export function useOfLimit({ replicas, maxUnavailable, selected, available, wantedSurge = 0, leaving = 0 }: Counts): Budget {
+  const spare = Math.max(0, available + selected - replicas);
+  const surge = Math.min(wantedSurge, spare);
+  const down = Math.max(0, replicas - available - selected);
+  // A node that may be deleted in the same plan pays for no slot.
+  const lasting = Math.min(surge, Math.max(0, spare - leaving));
+  return { replicas, maxUnavailable, surge, selected, down, free: Math.max(0, maxUnavailable + lasting - selected - down) };
+}
+
+const wholePool: NodeGroup = { free: Infinity, remaining: Infinity, blocker: undefined };
+
+export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup => driver.groupOf?.(each) ?? wholePool;
+
+/** A node that is set aside does not count, unless it is being deleted. */
+const isExempt = ({ setAside }: Pick<RolloutContext, 'setAside'>, { name, isGoing }: RolloutNode): boolean =>
+  !isGoing && isLeftOut(setAside, name);
+
+/** The nodes that use up `manualMaximumParallel` by their slot. */
+export const slotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
+  [...slots.keys()].filter((name) => !isLeftOut(setAside, name));
+
+export function noFreeSlot(rollout: RolloutContext, candidates: readonly RolloutNode[]): Blocker<'NO_FREE_SLOT'> | undefined {
+  const { limit, unavailable } = rollout.driver;
+  if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
+  const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
+  return limitUsedUp(
+    limit.maxUnavailable + limit.surge,
+    holders.map(({ name, phase }) => ({
+      name,
+      needsRetry: phase === 'Failed',
+      detail: phase === 'Idle' ? 'its slot is freed next' : undefined,
+    })),
+    unavailable(),
+  );
+}
+
+interface SlotHolder {
+  readonly name: string;
+  /** Its update failed, so waiting does not free the slot. */
+  readonly needsRetry: boolean;
+  readonly detail?: string | undefined;
+}
+
+/** Names the nodes that hold the slots, and those that are down. */
+export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
+  if (holders.length + down.length === 0 && limit === 0) return reasons.noLimit;
+  const updating = holders.map(({ name, needsRetry, detail }) => `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`);
+  const cause = `the limit of ${limit} is used up by ${listed([...updating, ...down])}`;
+  const failed = holders.filter(({ needsRetry }) => needsRetry);
+  if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
+  const help = 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
+  return blocked('NO_FREE_SLOT', cause, down.length > 0 ? { help } : {});
+}
+
+/** Why a node that holds no slot takes no pods. */
+export function outageOf(node: Node): string {
+  if (isTerminating(node)) return 'being deleted';
+  if (!isReady(node)) return 'not ready';
+  return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;
+}
+
+/** How many failed nodes stop the rollout of a pool of this size. */
+export const failureLimit = ({ stopAfterFailures = Infinity, failureBudget }: PoolPolicy, size: number): number =>
+  Math.min(stopAfterFailures, failureBudget === undefined ? Infinity : resolveLimit(failureBudget, size) + 1);
+
+/** The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's manual deployments. */
+export const failureBudgetSpent = ({ nodes, size, setAside, policy: { failureBudget } }: RolloutContext) =>
+  failureBudget !== undefined &&
+  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >= failureLimit({ failureBudget }, size)
+    ? blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice())
+    : undefined;
+
+/**
+ * Whether more nodes are down than a rollout could account for. A zone or a network is out then, and whatever is done to a single node
+ * because of its state makes that worse. Nodes that their agent may be restarting do not count.
+ */
+export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Budget): boolean =>
+  countOf(nodes, (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining')) > Math.max(1, maxUnavailable);
+
+/**
+ * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then stops the controllers, and every Node stays
+ * Ready. Nodes that their agent may be restarting do not count.
+ */
+export function silenceIn({ nodes, setAside, cluster: { heartbeats } }: Pool): RolloutContext['silenceOn'] {
+  const ofCluster = lazy(() => {
+    const others = new Map(Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]));
+    for (const { name, node } of others.size > 0 ? nodes : []) if (isUnreachable(node)) others.set(name, true);
+    for (const { name, phase } of nodes) if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
+    const silent = countOf([...others.values()], Boolean);
+    const cause = `${silent} of ${others.size} kubelets have not renewed their Leases`;
+    return silent > Math.max(1, others.size / 2) ? blocked('KUBELET_SILENT', cause) : undefined;
+  });
+  return (name) =>
+    ofCluster() ?? (isSilent(heartbeats, name) ? blocked('KUBELET_SILENT', 'its kubelet has not renewed its Lease') : undefined);
+}
+
+type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
+
+/** With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has been ready for long enough. */
+export function minReadyWait({ policy, now }: Timed, each: RolloutNode): BlockerOfPolicy | undefined {
+  const seconds = policy.waitMinReadySeconds ? (each.settings.minReadySeconds ?? 0) : 0;
+  const times = seconds > 0 && each.isUpdated && each.isAvailable ? lastUpdateTimes(each.marks) : undefined;
+  if (times === undefined) return undefined;
+  // After an update without a restart, the Ready condition is older than the update.
+  const readySince = Date.parse(findCondition(each.node, 'Ready')?.lastTransitionTime ?? '') || 0;
+  const end = Math.min(Math.max(times.ended, readySince) + seconds * 1000, Date.UTC(9999, 0));
+  if (end <= Date.parse(now)) return undefined;
+  const until = timestamp(end);
+  return blocked('MIN_READY', `${each.name} is updated, but counts as away until ${until} because of minReadySeconds`, { until });
+}
+
+/** Those of the whole pool. The first ends first. */
+export const minReadyWaits = (pool: Timed): readonly BlockerOfPolicy[] =>
+  pool.policy.waitMinReadySeconds
+    ? pool.nodes.flatMap((each) => minReadyWait(pool, each) ?? []).sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!))
+    : [];
+
+/** Updated nodes that take pods but still count as away: the record has not found them well yet, or they wait for `minReadySeconds`. */
+export function notBack(pool: Timed): ReadonlySet<string> {
+  const tracked = pool.record?.progress?.tracked ?? [];
+  const unproven = new Set(tracked.filter(({ state }) => state === 'updating' || state === 'worse').map(({ name }) => name));
+  const isAway = (each: RolloutNode): boolean => each.isUpdated && (unproven.has(each.name) || minReadyWait(pool, each) !== undefined);
+  return new Set(pool.nodes.filter(isAway).map(({ name }) => name));
+}

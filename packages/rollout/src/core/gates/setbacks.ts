@@ -1,0 +1,138 @@
+// What a drain that was given up teaches: which nodes to leave alone, and until when.
+import { marks, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
+import { fnv32a } from '@gardener-inplace/api/helpers';
+import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-state/internal';
+import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
+import type { Eviction } from '../../drain/evictions.js';
+import { isFailing } from '../../drain/force.js';
+import { lastingTaints } from '../../drain/placement.js';
+import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
+import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
+import { isoTime } from '../../objects/time.js';
+import { isByPerson, type RolloutNode, type Setback } from '../node.js';
+import { drainStartOf } from '../observe/nodes.js';
+import type { RolloutContext } from '../types.js';
+
+/** A pod that does not leave, with the disruption budget that refuses it, if any. */
+export interface StuckPod {
+  readonly pod: Pod;
+  readonly cause: string;
+  readonly eviction?: Eviction | undefined;
+}
+
+/** A pod of a used-up budget that the scheduler has not placed. */
+export function unplacedPod({ unplaced }: RolloutContext, eviction: Eviction | undefined): string | undefined {
+  const found = eviction?.blocker?.code === 'BUDGET_USED_UP' ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod)) : undefined;
+  return found && podName(found);
+}
+
+/** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */
+export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: string, stuck: StuckPod | undefined) {
+  if (stuck === undefined) return { message: reason, obstacle: undefined };
+  const { pod, eviction } = stuck;
+  const [budget] = eviction?.budgets ?? [];
+  const wasClosed = Date.parse(exhaustedSince(budget ?? {}) ?? '') < Date.parse(drainStartOf(each)!) - clocksDifferByMilliseconds;
+  const isSelfMade = eviction?.blocker?.code === 'BUDGET_USED_UP' && !wasClosed;
+  const room = isSelfMade && unplacedPod(rollout, eviction) ? roomAround(rollout, each.name, budget!, rollout.now) : undefined;
+  const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
+  const obstacle: Obstacle = { pod: podName(pod), ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }) };
+  // The rest grows with each attempt at the same obstacle, whichever node made it.
+  const earlier = rollout.setbacks().filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
+  const count = 1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
+  return { message: formatRefusal(count, reason), obstacle };
+}
+
+const keyOf = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
+
+function roomAround(
+  { nodes, podsOn, disruptions: { facts } }: RolloutContext,
+  name: string,
+  budget: PodDisruptionBudget,
+  at: string,
+): Room {
+  const all = new Map([...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]));
+  const taints = [...all].flatMap(([other, node]) => (other === name ? [] : [lastingTaints(node).map(({ key }) => key)]));
+  const usable = taints.filter((keys) => !keys.some((key) => key?.startsWith('node.kubernetes.io/')));
+  // Only the pods of that time count, or small new ones would hide that a large one has gone.
+  const wasThere = ({ metadata }: Pod): boolean => !(Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(at));
+  const others = nodes.filter((each) => each.name !== name);
+  // A node is empty after its update.
+  const updated = countOf(others, ({ isUpdated }) => isUpdated);
+  const capacities = others.map(({ node }) => JSON.stringify(node.status?.allocatable ?? {})).sort();
+  return {
+    nodes: usable.length,
+    pods: others.reduce((sum, each) => sum + countOf(podsToDrain(podsOn(each.name)), wasThere), 0),
+    hash: fnv32a([budget.metadata?.generation, updated, ...capacities, ...usable.flat().sort()].join()),
+  };
+}
+
+/** How many pods of the node a budget covers, if that is more than it lets leave now. Without a name, any budget counts. */
+function excessOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
+  const found = [...disruptions.coveredOn(node)].find(
+    ([budget, pods]) => (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
+  );
+  return found && { budget: found[0], count: found[1].length };
+}
+
+/** Whether the drain of a node would end as that of the setback did. */
+function isBehind(rollout: RolloutContext, node: string, { name, obstacle }: Setback): boolean {
+  if (obstacle === undefined) return node === name && excessOn(rollout, node, undefined) !== undefined;
+  const { pod, budget, workload, isSelfMade } = obstacle;
+  if (budget === undefined)
+    return rollout.podsOn(node).some((each) => podName(each) === pod || (workload !== undefined && controllerOf(each)?.uid === workload));
+  if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget))) return true;
+  return isSelfMade === true && (excessOn(rollout, node, budget)?.count ?? 0) >= (excessOn(rollout, name, budget)?.count ?? Infinity);
+}
+
+/** A new node is worth a try at once. Pods come and go all the time, so the other changes count only after the rest. */
+function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
+  const { name, obstacle } = setback;
+  const budget = obstacle?.room && excessOn(rollout, name, obstacle.budget)?.budget;
+  if (obstacle?.room === undefined || budget === undefined) return false;
+  const [before, { nodes, pods, hash }] = [obstacle.room, roomAround(rollout, name, budget, setback.at)];
+  // A new version of the workload may need less.
+  const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
+  return (
+    nodes > before.nodes || (Date.parse(rollout.now) >= restsUntil(setback) && (pods < before.pods || hash !== before.hash || isReplaced))
+  );
+}
+
+/** The latest first. */
+export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
+  rollout.nodes
+    .flatMap((each): Setback | [] => {
+      const refusal = each.state === 'waiting' ? refusalOf(each.node) : undefined;
+      return refusal === undefined ? [] : { ...refusal, name: each.name, member: each, obstacle: drainNoteOf(each.node).obstacle };
+    })
+    .filter((setback) => isBehind(rollout, setback.name, setback) && !hasMoreRoom(rollout, setback))
+    .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
+
+/** Why a node is not tried, because its own drain or one like it was given up. */
+export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  // None of these gives a node back.
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.policy.onDrainTimeout === 'wait' || isFailing(each.node)) return undefined;
+  const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
+  // The first node is nearly empty already, so it takes the next turns too. After those, the budget may open for another node.
+  const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
+    obstacle?.budget !== undefined &&
+    count < 3 &&
+    !refusalOf(each.node) &&
+    (member.marks.selected || !isByPerson(member)) &&
+    !rollout.obstacleOf(member);
+  const isOpen = (setback: Setback): boolean => setback.obstacle?.room !== undefined || rests(setback) || keepsTurn(setback);
+  const found = rollout.setbacks().find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
+  if (found === undefined) return undefined;
+  const { name, at, reason, obstacle } = found;
+  const cause =
+    name === each.name ? `${reason}; given back at ${at}` : `it would meet the obstacle for which ${name} was given back (${reason})`;
+  const atOnce = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
+  if (obstacle?.room !== undefined) return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
+  if (!rests(found)) return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
+  const until = isoTime(restsUntil(found));
+  const eviction = rollout.disruptions.on(each.name).find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
+  const remedy = eviction && (rollout.disruptions.standing(eviction) ?? eviction.blocker)?.help;
+  const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;
+  return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${until}`, { help, until });
+}

@@ -1,0 +1,119 @@
+// The one model of a node.
+import type { Node } from '@gardener-inplace/api';
+import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
+import { type Obstacle, readMarks } from '@gardener-inplace/node-state/internal';
+import type { Refusal } from '../node/history.js';
+import { nameOf } from '../objects/helpers.js';
+
+/**
+ * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and we drain it. `handed-over`: we drain
+ * it if we may, and then select it. machine-controller-manager does the rest, which cannot be taken back.
+ */
+export type Selector = 'ours' | 'by-person' | 'handed-over';
+
+/** What a driver reads from a node and the objects beside it. */
+export interface NodeFacts {
+  readonly name: string;
+  readonly node: Node;
+  readonly marks: NodeMarks;
+  /** The phase of its marks, or `Failed` if it `isOverdue`. */
+  readonly phase: Phase;
+  /** The driver has recorded that the deadline passed. The marks still let the agent finish. */
+  readonly isOverdue: boolean;
+  /** Undefined while the driver is not ready for updates to it. */
+  readonly target: string | undefined;
+  readonly isUpdated: boolean;
+  readonly selection: Selector;
+  /** It does not become a candidate. */
+  readonly isPaused: boolean;
+  /** It is leaving the pool: an update that has begun may finish, and no other begins. */
+  readonly isLeaving: boolean;
+  /** It is being deleted, so an update would be cut short. */
+  readonly isGoing: boolean;
+  /** Ready, and not being deleted. */
+  readonly isReady: boolean;
+  /** It takes pods, and its marks show no slot. */
+  readonly isAvailable: boolean;
+  /** It is available, has no slot in the record either, and is going to stay. */
+  readonly isWorking: boolean;
+  /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
+  readonly isLent?: boolean;
+  readonly settings: NodeSettings;
+}
+
+/** How far the rollout has come with a node. */
+export interface Standing {
+  /**
+   * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored until it takes pods again. `failed`: its
+   * update failed. `done`: updated and back, or never needed the update. `leaving`: no longer the rollout's concern.
+   */
+  readonly state: 'waiting' | 'updating' | 'failed' | 'done' | 'leaving';
+  /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
+  readonly endedAt?: string | undefined;
+  /** When its update began, if its marks do not show that. */
+  readonly startedAt?: string | undefined;
+  /** A waiting node whose update may have begun all the same. */
+  readonly isPending?: boolean | undefined;
+  /** An updating node that still runs the old version, so that a baseline can be taken. */
+  readonly isUntouched?: boolean | undefined;
+  /** An updating or overdue node that has the new version, and only has to become well. */
+  readonly isReturning?: boolean | undefined;
+  /** A node that is done shows that it had an update. */
+  readonly hasSuccess?: boolean | undefined;
+  /** That update belongs to this rollout. */
+  readonly isOfThisRollout?: boolean | undefined;
+}
+
+/** A node as every part of the core sees it, for every kind of pool. */
+export interface RolloutNode extends NodeFacts, Standing {}
+
+/** What a driver may know about a single node. Timeouts override the policy's. */
+interface NodeSettings {
+  readonly drainTimeout?: string | undefined;
+  readonly updateTimeout?: string | undefined;
+  readonly maxEvictRetries?: number | undefined;
+  readonly minReadySeconds?: number | undefined;
+  /** A person asked to delete its pods instead of evicting them. */
+  readonly isDrainForced?: boolean | undefined;
+  /** The conditions that make it unhealthy when they are true, separated by commas. */
+  readonly problemConditions?: string | undefined;
+  /** The taints that it is meant to have, unchecked. */
+  readonly wantedTaints?: unknown;
+  /** machine-controller-manager has given the nodes of its set the `PreferNoSchedule` taint. */
+  readonly isTaintedByManager?: boolean | undefined;
+}
+
+const noMarks = readMarks({});
+
+/** A node of which only the state counts: one that is lost, set aside or simulated. */
+export const nodeInState = (node: Node, state: Standing['state'], selection: Selector = 'ours'): RolloutNode => ({
+  name: nameOf(node),
+  node,
+  marks: noMarks,
+  phase: 'Idle',
+  isOverdue: false,
+  target: undefined,
+  isUpdated: state === 'done',
+  selection,
+  isPaused: false,
+  isLeaving: false,
+  isGoing: false,
+  isReady: true,
+  isAvailable: true,
+  isWorking: true,
+  settings: {},
+  state,
+});
+
+export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean => selection === 'by-person';
+
+/** The nodes that no person has to select. */
+export const automatic = <N extends Pick<NodeFacts, 'selection'>>(nodes: readonly N[]): readonly N[] =>
+  nodes.filter((each) => !isByPerson(each));
+
+/** A node that was given back. */
+export interface Setback extends Refusal {
+  readonly name: string;
+  readonly member: RolloutNode;
+  readonly obstacle: Obstacle | undefined;
+}

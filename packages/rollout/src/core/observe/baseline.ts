@@ -1,0 +1,145 @@
+import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+import { readAs } from '@gardener-inplace/node-state/internal';
+import { staysBecause } from '../../drain/pods.js';
+import { problemConditionsOf, removalTaints } from '../../node/taints.js';
+import { isReady, own, podName } from '../../objects/helpers.js';
+import { factShapes } from '../../objects/shapes.js';
+import type { RolloutNode } from '../node.js';
+import type { Baseline } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { isOfDaemonSet, lastingNameOf } from './pods.js';
+
+/** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
+const maximumCharacters = 4000;
+
+/** The first items that fit. */
+export function bounded<T>(items: readonly T[], room = maximumCharacters): readonly T[] {
+  let used = 0;
+  return items.filter((item) => (used += JSON.stringify(item).length) <= room);
+}
+
+/** Extended resources have a domain other than Kubernetes' own. CPU, memory and storage shrink whenever more is reserved. */
+const isDevice = (name: string): boolean => name.startsWith('hugepages-') || (name.includes('/') && !/(^|\.)kubernetes\.io\//.test(name));
+
+const isLess = (amount: string, than: string): boolean => {
+  const order = compareQuantities(amount, than);
+  return !order.ok || order.value < 0;
+};
+
+/** Accelerators first, in case a plugin offers more kinds than a baseline holds. */
+export const devicesOf = ({ status }: Node): readonly (readonly [name: string, amount: string])[] =>
+  Object.entries(status?.allocatable ?? {})
+    .filter(([name, amount]) => isDevice(name) && !isLess(amount, '1'))
+    .map(([name, amount]) => [name, String(amount)] as const)
+    .sort(([a], [b]) => Number(/gpu|hugepages/.test(b)) - Number(/gpu|hugepages/.test(a)) || (a < b ? -1 : 1));
+
+/** A cordon, a closing and a scale-down are decisions, not effects of an update. */
+const decided: readonly string[] = ['node.kubernetes.io/unschedulable', marks.closed, ...removalTaints];
+
+const hardTaints = ({ spec }: Node): readonly Taint[] =>
+  (spec?.taints ?? []).filter(({ key, effect }) => (effect === 'NoSchedule' || effect === 'NoExecute') && !decided.includes(key));
+
+const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;
+
+const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTrue: boolean])[] =>
+  (status?.conditions ?? [])
+    .filter(({ type, status: is }) => !['Ready', 'InPlaceUpdate', 'Terminating'].includes(type) && (is === 'True' || is === 'False'))
+    .map(({ type, status: is }) => [type, is === 'True'] as const)
+    .sort(([a], [b]) => (a < b ? -1 : 1));
+
+const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.status?.phase !== 'Succeeded';
+
+/** Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only after a backoff. */
+const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
+  pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
+
+interface Slice {
+  readonly spec?: { nodeName?: string; driver?: string; pool?: { name?: string; generation?: number }; devices?: readonly object[] };
+}
+
+/** The number of DRA devices on a node, by driver. While a driver replaces its slices, only the newest of each pool count. */
+function draDevices(slices: readonly object[] | undefined, name: string): Readonly<Record<string, number>> | undefined {
+  const here = slices?.filter((slice: Slice | null) => slice?.spec?.nodeName === name);
+  const specs = here && readAs<Slice[]>(here, factShapes.resourceSlices).value?.flatMap(({ spec }) => spec ?? []);
+  const counts = new Map<string, number>();
+  for (const { driver = '', pool: { name: pool, generation = 0 } = {}, devices = [] } of specs ?? [])
+    if (!specs?.some((each) => each.driver === driver && each.pool?.name === pool && (each.pool?.generation ?? 0) > generation))
+      counts.set(driver, (counts.get(driver) ?? 0) + devices.length);
+  return specs && Object.fromEntries(bounded([...counts].sort(([a], [b]) => (a < b ? -1 : 1))));
+}
+
+export const baselineOf = ({ podsOn, rules, resourceSlices }: StartContext, { name, node }: RolloutNode): Baseline => ({
+  ...(rules.isCompared && {
+    node: {
+      devices: Object.fromEntries(bounded(devicesOf(node))),
+      taints: bounded(hardTaints(node).map(taintName).sort()),
+      conditions: Object.fromEntries(bounded(conditionsOf(node))),
+      ...(resourceSlices?.length && { drivers: draDevices(resourceSlices, name) }),
+    },
+  }),
+  unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(lastingNameOf))].sort()),
+});
+
+/** By convention a condition reports a problem when it is true. These report that something works. */
+const reportsHealth = (type: string): boolean => /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
+/** Monitors may add a condition only when there is trouble. A condition that is new counts if its name says so. */
+const namesProblem = (type: string): boolean =>
+  /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(type);
+
+/** Whether a condition reports trouble, judged without a baseline. */
+export const isTrouble = (type: string, status: string | undefined, problems: readonly string[]): boolean =>
+  problems.includes(type) ? status !== 'False' : reportsHealth(type) ? status === 'False' : status === 'True' && namesProblem(type);
+
+function hasTurnedBad(type: string, isTrue: boolean, wasTrue: boolean | undefined, problems: readonly string[] = []): boolean {
+  if (problems.includes(type)) return isTrue && wasTrue !== true;
+  if (reportsHealth(type)) return wasTrue === true && !isTrue;
+  return isTrue && (wasTrue === undefined ? namesProblem(type) : !wasTrue);
+}
+
+/** machine-controller-manager notes on a node which taints its pool asks for. */
+function taintsOfPool({ metadata }: Node): unknown {
+  try {
+    const text = metadata?.annotations?.['node.machine.sapcloud.io/last-applied-anno-labels-taints'] ?? '{}';
+    return (JSON.parse(text) as Node).spec?.taints;
+  } catch {
+    return undefined;
+  }
+}
+
+const keysOf = (taints: unknown): readonly unknown[] =>
+  Array.isArray(taints) ? taints.map((taint: Partial<Taint> | null) => taint?.key) : [];
+
+export const notReady = 'the node is not ready';
+
+/** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
+export function differences(
+  { node: before, unready }: Baseline,
+  { name: nodeName, node, settings }: RolloutNode,
+  pods: readonly Pod[],
+  { rules: { isCompared, mayChange }, resourceSlices }: StartContext,
+): readonly string[] {
+  if (before === undefined || !isCompared) return [];
+  if (!isReady(node)) return [notReady];
+  const drivers = before.drivers && draDevices(resourceSlices, nodeName);
+  const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
+  const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));
+  const wanted = newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
+  const problemConditions = problemConditionsOf(settings.problemConditions);
+  return [
+    ...Object.entries(before.devices)
+      .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
+      .map(([name, amount]) => `allocatable ${name} fell from ${amount} to ${amountOf(name)}`),
+    ...Object.entries((drivers && before.drivers) ?? {})
+      .filter(([name, count]) => (own(drivers, name) ?? 0) < count && !mayChange(name))
+      .map(([name, count]) => `the devices of DRA driver ${name} fell from ${count} to ${own(drivers, name) ?? 0}`),
+    ...conditionsOf(node)
+      .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
+      .map(([type, isTrue]) => `condition ${type} is ${isTrue}`),
+    ...newTaints.filter(({ key }) => !wanted.includes(key)).map((taint) => `taint ${taintName(taint)} is new`),
+    ...unreadyDaemons(pods)
+      .filter((pod) => !unready.includes(lastingNameOf(pod)) && !mayChange(lastingNameOf(pod)))
+      .map(
+        (pod) => `${isStatic(pod) ? `static pod ${podName(pod)}` : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`} is not ready`,
+      ),
+  ];
+}

@@ -1,0 +1,40 @@
+import { marks, type Node } from '@gardener-inplace/api';
+import type { ObjectInput } from '@gardener-inplace/node-state';
+import { readableNode, readMarks, suffixedKeys } from '@gardener-inplace/node-state/internal';
+import { holdAnnotation } from '../../node/hold.js';
+import { devicesOf } from './baseline.js';
+
+/**
+ * Whether a change to a node can affect a plan. Heartbeats, images, CPU, memory and unrelated labels and annotations cannot. Of conditions
+ * only type and status count, and the reason of `InPlaceUpdate`.
+ *
+ * @example if (hasRelevantChange(before, after)) queue.add(pool);
+ */
+export const hasRelevantChange = (before: ObjectInput<Node>, after: ObjectInput<Node>): boolean =>
+  relevantPart(readableNode(before)) !== relevantPart(readableNode(after));
+
+function relevantPart(node: Node): string {
+  const { metadata, spec, status } = node;
+  return JSON.stringify([
+    metadata?.uid,
+    metadata?.deletionTimestamp,
+    readMarks(node),
+    metadata?.annotations?.[holdAnnotation],
+    marksOf(metadata?.labels),
+    marksOf(metadata?.annotations),
+    suffixedKeys(node).map((key) => metadata?.annotations?.[key]),
+    spec?.taints?.map(({ key, value, effect }) => [key, value, effect]),
+    (status?.conditions ?? []).map(({ type, status: value }) => `${type}=${value}`).sort(),
+    devicesOf(node),
+    status?.nodeInfo?.kubeletVersion,
+    status?.declaredFeatures,
+    status?.volumesAttached?.map(({ name, devicePath }) => [name, devicePath]),
+    status?.volumesInUse,
+  ]);
+}
+
+/** As in machine-controller-manager, the values of these labels do not matter. */
+const presenceCounts: readonly string[] = [marks.candidate, marks.selected];
+
+const marksOf = (texts: Readonly<Record<string, string>> | undefined): readonly (string | boolean | undefined)[] =>
+  Object.values(marks).map((mark) => (presenceCounts.includes(mark) ? texts?.[mark] !== undefined : texts?.[mark]));

@@ -1,0 +1,179 @@
+// Whether a pod's trouble is the version's fault. A workload testifies against an updated node if it fails there, and was well before or
+// is well on the pool's nodes without the update. Nothing shows which version other nodes have, so their pods are only counted.
+import type { Pod } from '@gardener-inplace/api';
+import { fnv32a } from '@gardener-inplace/api/helpers';
+import { staysBecause } from '../../drain/pods.js';
+import { controllerOf, countOf, groupBy, isReady, lazy, memoized, own, podName } from '../../objects/helpers.js';
+import { isRejected } from '../../objects/pod-status.js';
+import { day } from '../../objects/time.js';
+import type { RolloutProgress, Track } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { bounded } from './baseline.js';
+import {
+  crashedWithin,
+  isActive,
+  isServing,
+  lastingNameOf,
+  longestBackoff,
+  nothingStarts,
+  type Symptom,
+  symptomOf,
+  workloadOf,
+} from './pods.js';
+
+/** What a pod holds against its node. */
+export interface Testimony extends Symptom {
+  readonly pod: Pod;
+  /** The witness and the comparison. */
+  readonly cause: string;
+}
+
+type Kind = Symptom['kind'] | 'restarts';
+type Memory = Pick<RolloutProgress, 'wasReady' | 'broken'>;
+
+export interface Witnesses {
+  /** Whether the pod had such trouble before, its workload has it on old nodes too, or the policy lets it change. */
+  isExcused(pod: Pod, kind: Kind, track?: Track): boolean;
+  /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
+  comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
+  /** The most serious first. */
+  against(node: string, track?: Track): readonly Testimony[];
+  /** The pods on a node, without rejected ones that are excused. */
+  judged(node: string, track?: Track): readonly Pod[];
+  /** What to remember when these nodes begin their updates. */
+  remember(nodes: readonly string[]): Memory;
+}
+
+/** These keep the record small. The workloads that were evicted last stay. */
+const maximumWorkloads = 1000;
+const maximumCharacters = 10_000;
+
+export const belongsToNode = (pod: Pod): boolean => ['daemon-set', 'mirror'].includes(staysBecause(pod) ?? '');
+
+const revisionOf = ({ metadata }: Pod): string => metadata?.labels?.['controller-revision-hash'] ?? '';
+
+/** A StatefulSet keeps its name when its template changes, but another template is another witness. */
+function workloadName(pod: Pod): string {
+  const { kind, name = '' } = controllerOf(pod) ?? {};
+  return kind === 'StatefulSet' ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}` : lastingNameOf(pod);
+}
+
+/** Letters first, so that no key is an integer and the order of the keys is kept. */
+export const witnessKey = (pod: Pod): string => `w${fnv32a(workloadName(pod)).toString(36)}`;
+
+/** The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that a whole workload has. */
+const podEntry = (pod: Pod): string => (belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod));
+const workloadEntry = (pod: Pod, kind: Kind): string => `${workloadName(pod)} ${kind}`;
+const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
+
+const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
+
+/** @param isOld whether a node is without the update */
+export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Memory, isOld: (node: string) => boolean): Witnesses {
+  const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, time } = context;
+  const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
+  const symptom = (pod: Pod): Symptom | undefined => symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
+  const byOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
+  const revisionsOf = memoized((owner: string) => groupBy(byOwner().get(owner) ?? [], workloadName));
+  const peersOf = (pod: Pod): readonly Pod[] => revisionsOf(workloadOf(pod) ?? '').get(workloadName(pod)) ?? [pod];
+  const has = (pod: Pod, kind: Kind): boolean => {
+    if (kind === 'restarts') return crashedWithin(pod, day, time);
+    const found = symptom(pod);
+    return found !== undefined && found.stage !== 'starting' && (kind === 'unready' || found.kind === 'fails');
+  };
+  const factsOf = memoized((peers: readonly Pod[]) => {
+    const old = peers.filter((pod) => isOld(nodeOf(pod)));
+    // A crash loop shows as ready between two crashes.
+    const well = old.find((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
+    const areLooping = old.every((pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time));
+    // One broken replica must not excuse the others.
+    const troubles = kinds.filter((kind) => old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length));
+    const hasRun = peers.some((pod) => isReady(pod) && nodeNamed(nodeOf(pod))?.state === 'done' && !isOld(nodeOf(pod)));
+    return { troubles, well, hasRun, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
+  });
+  const known = new Set(broken);
+
+  /** A DaemonSet with a wrong image tag stops at its first pod, wherever that is. */
+  function hasWrongTag(pod: Pod): boolean {
+    const revisions = /Image/.test(symptom(pod)?.text ?? '') ? factsOf(peersOf(pod)).revisions : new Set();
+    return revisions.size > 0 && !revisions.has(revisionOf(pod));
+  }
+
+  function isExcused(pod: Pod, kind: Kind, track?: Track): boolean {
+    const name = lastingNameOf(pod);
+    if (rules.mayChange(name) || known.has(podEntry(pod)) || track?.baseline?.unready.includes(name)) return true;
+    if (known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`)) return true;
+    return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
+  }
+
+  const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
+
+  function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
+    if (isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
+    const [{ ready, well }, before] = [factsOf(peersOf(pod)), own(wasReady, witnessKey(pod))];
+    if (well !== undefined && well !== pod) return 'its workload is well on nodes without the update';
+    if (before !== undefined) return `its workload had ${before} ready pods before the update, and has ${ready}`;
+    return belongsToNode(pod) ? 'it belongs to the node, and fails on no node without the update' : undefined;
+  }
+
+  function against(name: string, track?: Track): readonly Testimony[] {
+    const suspects = podsOn(name).flatMap((pod) => {
+      const found = symptom(pod);
+      return found === undefined || isExcused(pod, found.kind, track) ? [] : { ...found, pod };
+    });
+    if (suspects.length === 0) return [];
+    const isDead = nothingStarts(podsOn(name), 1);
+    const areSeveral =
+      isDead &&
+      nothingStarts(
+        suspects.map(({ pod }) => pod),
+        2,
+      );
+    return suspects
+      .flatMap(({ pod, ...found }) => {
+        const isStuck = isDead && !belongsToNode(pod);
+        const why = comparison(pod, found.kind, track) ?? (isStuck && areSeveral ? 'no other workload starts there either' : undefined);
+        // Pods come and go all the time, so a slow one holds nodes back only if its workload misses it.
+        const isSlow = (isStuck && !factsOf(peersOf(pod)).hasRun) || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
+        const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
+        return why === undefined ? [] : ({ ...found, pod, stage, cause: `pod ${podName(pod)} ${found.text}, while ${why}` } as const);
+      })
+      .sort((a, b) => seriousness[a.stage] - seriousness[b.stage] || (a.cause < b.cause ? -1 : 1));
+  }
+
+  function remember(nodes: readonly string[]): Memory {
+    const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Set(known)];
+    const onNodes = nodes.flatMap(podsOn).filter(isActive);
+    for (const [pod, ...others] of groupBy(onNodes, workloadName).values()) {
+      const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
+      const isWitness = here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
+      const count = Math.max(peers.every(isServing) ? 0 : (counts.get(key) ?? 0), factsOf(peers).ready);
+      if (isWitness) counts.delete(key);
+      if (isWitness) counts.set(key, count);
+      for (const kind of kinds) if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) entries.delete(workloadEntry(pod!, kind));
+      // What an earlier version has broken excuses nothing.
+      const old = here.filter((each) => isOld(nodeOf(each)));
+      for (const each of old) {
+        const isDown = belongsToNode(each) ? symptom(each) !== undefined : lastingNameOf(each) === podName(each) && has(each, 'unready');
+        entries[isDown ? 'add' : 'delete'](podEntry(each));
+        if (has(each, 'restarts')) entries.add(workloadEntry(each, 'restarts'));
+      }
+      // This drain lowers the number of ready pods, which must not make a standby testify.
+      for (const peer of isWitness && old.length > 0 ? peers : [])
+        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') entries.add(`${podName(peer)} unready`);
+    }
+    const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
+    for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
+      if (hasWrongTag(pod)) entries.add(podEntry(pod));
+      for (const kind of factsOf(peersOf(pod)).troubles) entries.add(workloadEntry(pod, kind));
+    }
+    const newest = bounded([...entries].reverse(), maximumCharacters).toReversed();
+    return {
+      wasReady: counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumWorkloads)) : undefined,
+      broken: newest.length > 0 ? newest : undefined,
+    };
+  }
+
+  const judged = (name: string, track?: Track) => podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
+  return { isExcused, comparison, against, judged, remember };
+}

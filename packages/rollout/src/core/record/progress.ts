@@ -1,0 +1,274 @@
+import { amount, flag, list, map, moment, object, scalar, type Shape, text } from '@gardener-inplace/node-state/internal';
+import { parseJson } from '../../objects/helpers.js';
+import type { Rules } from '../../policy/rules.js';
+import type { CheckResult, HookedNode } from '../gates/calls/types.js';
+
+/** What a node was like before its update. */
+export interface Baseline {
+  /** Absent if the policy turned the comparison off. */
+  readonly node?: {
+    /** Allocatable devices and huge pages. */
+    readonly devices: Readonly<Record<string, string>>;
+    /** Taints that keep pods off, as `key:effect`. */
+    readonly taints: readonly string[];
+    /** Whether each condition was true. */
+    readonly conditions: Readonly<Record<string, boolean>>;
+    /** The number of DRA devices, by driver. */
+    readonly drivers?: Readonly<Record<string, number>> | undefined;
+  };
+  /** Static pods that were not ready, and DaemonSets whose pod was not, as `namespace/name`. */
+  readonly unready: readonly string[];
+}
+
+const trackStates = ['updating', 'worse', 'back', 'unhealthy', 'lost', 'lost-later', 'waiting'] as const;
+
+/** A node whose update the rollout has to account for, even if the node disappears. */
+interface TrackedNode<BaselineType = number> {
+  readonly name: string;
+  readonly uid: string;
+  readonly startedAt: string;
+  /**
+   * How it was last seen. `worse`: updated, but worse than its baseline. `unhealthy`: back, but not ready or an unhealthy canary. `lost`:
+   * disappeared during its update. `lost-later`: disappeared afterwards. `waiting`: had a version that the pool has left, and needs another update.
+   */
+  readonly state: (typeof trackStates)[number];
+  /** Since when it has been worse or lost. */
+  readonly since?: string | undefined;
+  readonly hasFailed?: boolean | undefined;
+  /** It has failed by a check, and is otherwise no worse than before. */
+  readonly hasFailedCheck?: boolean | undefined;
+  /** Kept here, because it still matters when the node is lost. */
+  readonly isControlPlane?: boolean | undefined;
+  /** An index into `baselines`. Absent if the update was first seen after its drain. */
+  readonly baseline?: BaselineType | undefined;
+}
+
+/** More about a workload that lost a pod. */
+export interface WorkloadFacts {
+  /** As `kind/namespace/name`. */
+  readonly owner?: string | undefined;
+  /** Its pods that were crash-looping before. Default: 0. */
+  readonly crashing?: number | undefined;
+  /** Its pods run to completion, so they may never be replaced. */
+  readonly isFinite?: boolean | undefined;
+}
+
+/** A waiting node whose turn has come, and whose marked pods may finish first. */
+export interface ClosedNode {
+  readonly name: string;
+  /** When it was closed to new pods. Up to a time in the future, it is open. */
+  readonly since: string;
+  /** Since when something other than its pods has kept it from starting. */
+  readonly stuckSince?: string | undefined;
+}
+
+/** The drain that tries the canary under load. */
+export interface Trial {
+  readonly node: string;
+  readonly drainedAt?: string | undefined;
+  /** Since when no pod has been starting on an updated node. */
+  readonly calmSince?: string | undefined;
+  /** `idle`: no evicted pod has run on an updated node. */
+  readonly outcome?: 'ran' | 'idle' | undefined;
+}
+
+export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'lastEndedAt'>;
+
+/** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
+export interface RolloutProgress {
+  /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
+  readonly running: readonly {
+    readonly name: string;
+    readonly since?: string;
+    /** The milliseconds that its window allowed for long grace periods. */
+    readonly grace?: number | undefined;
+  }[];
+  /** The nodes that finished last, at most 100, and when the last one did. */
+  readonly lastWave: readonly string[];
+  readonly lastEndedAt?: string | undefined;
+  /** Milliseconds that the last five nodes took. */
+  readonly durations: readonly number[];
+  /** The same without long grace periods, which windows add for each node. Absent while that makes no difference. */
+  readonly netDurations?: readonly number[] | undefined;
+  /** Since when a node that fits no window has been waiting for one to open, although it could have had a slot. */
+  readonly lateSince?: string | undefined;
+  /** The policy's `expectedNodeDuration` while they were measured, in milliseconds. */
+  readonly expected?: number | undefined;
+  readonly canaries: readonly string[];
+  /** Since when all canaries have been updated and healthy. */
+  readonly soakingSince?: string | undefined;
+  /** Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak goes on from there. */
+  readonly soakedAt?: string | undefined;
+  /** For each soaking canary: when it became ready, and its latest other trouble, in milliseconds by its own clock. */
+  readonly traces?: readonly (readonly number[])[] | undefined;
+  /** What last made the soak start again. */
+  readonly restartedBy?: string | undefined;
+  /** The zone whose turn it is. */
+  readonly zone?: string | undefined;
+  /** Since when only nodes with do-not-disturb pods have been left to start. */
+  readonly podHoldSince?: string | undefined;
+  /** Sorted by name. Each uses a slot. */
+  readonly closed?: readonly ClosedNode[] | undefined;
+  /** The controllers of the pods that the last wave evicted, by UID, each with its number of ready pods before. */
+  readonly workloads: readonly (readonly [uid: string, ready: number])[];
+  /** One entry for each of the first `workloads`. */
+  readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
+  /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
+  readonly unseenSince?: string | undefined;
+  /** Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps followed by a node or a kind of trouble. */
+  readonly broken?: readonly string[] | undefined;
+  /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
+  readonly wasReady?: Readonly<Record<string, number>> | undefined;
+  /** The nodes that have been seen ill, each with the time since when it seems well again, or an empty string. */
+  readonly ill?: Readonly<Record<string, string>> | undefined;
+  readonly trial?: Trial | undefined;
+  /** A key of `wasReady` whose pod has failed on an updated node, since when no waiting node has had a ready one, and its tries in a row. */
+  readonly unproven?:
+    | { readonly witness: string; readonly missingSince?: string | undefined; readonly tries?: number | undefined }
+    | undefined;
+  readonly tracked?: readonly TrackedNode[] | undefined;
+  /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
+  readonly baselines?: readonly Baseline[] | undefined;
+  /** The template hash of each MachineDeployment that takes part. A conductor knows none. */
+  readonly targets?: Readonly<Record<string, string>> | undefined;
+  /** Since when some of these have had another template, and others not. */
+  readonly changingSince?: string | undefined;
+  readonly checks?: readonly CheckResult[] | undefined;
+  /** When the checks of the soaking canaries last passed, to a minute. */
+  readonly checkedAt?: string | undefined;
+  readonly hooks?: readonly HookedNode[] | undefined;
+}
+
+export const noProgress: RolloutProgress = { running: [], lastWave: [], durations: [], canaries: [], workloads: [] };
+
+export type Track = TrackedNode<Baseline>;
+
+export const tracksOf = ({ tracked = [], baselines = [] }: RolloutProgress): readonly Track[] =>
+  tracked.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
+
+/** The inverse of `tracksOf`. Equal tracks give equal JSON. */
+export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tracked' | 'baselines'> {
+  const indexes = new Map<string, number>();
+  const baselines: Baseline[] = [];
+  const indexOf = (baseline: Baseline): number => {
+    if (baselines.includes(baseline)) return baselines.indexOf(baseline);
+    const text = JSON.stringify(baseline);
+    if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
+    return indexes.get(text)!;
+  };
+  const tracked = tracks
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ name, uid, startedAt, state, since, hasFailed, hasFailedCheck, isControlPlane, baseline }) => {
+      const failures = { hasFailed: hasFailed || undefined, hasFailedCheck: (hasFailed && hasFailedCheck) || undefined };
+      return {
+        name,
+        uid,
+        startedAt,
+        state,
+        since,
+        ...failures,
+        ...(isControlPlane && { isControlPlane }),
+        baseline: baseline && indexOf(baseline),
+      };
+    });
+  return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
+}
+
+/** Sums with a time beyond the year 9999 could overflow a Date. */
+const recent = scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value)));
+
+const oneOf = (...names: readonly unknown[]): Shape => scalar(names.join(' or '), (value) => names.includes(value));
+
+const trackedNode = object(
+  {
+    name: text,
+    uid: text,
+    startedAt: recent,
+    state: oneOf(...trackStates),
+    since: recent,
+    hasFailed: flag,
+    hasFailedCheck: flag,
+    isControlPlane: flag,
+    baseline: amount,
+  },
+  ['name', 'uid', 'startedAt', 'state'],
+);
+
+const baselineShape = object(
+  {
+    node: object({ devices: map(text), taints: list(text), conditions: map(flag), drivers: map(amount) }, [
+      'devices',
+      'taints',
+      'conditions',
+    ]),
+    unready: list(text),
+  },
+  ['unready'],
+);
+
+const hookedNode = object(
+  { node: text, target: text, event: oneOf('before', 'updated', 'failed', 'cancelled'), since: recent, due: list(text), failure: text },
+  ['node', 'event', 'since', 'due'],
+);
+
+const durations = scalar('at most 100 durations', (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits));
+
+const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
+  running: list(object({ name: text, since: recent, grace: amount }, ['name'])),
+  lastWave: list(text),
+  lastEndedAt: recent,
+  durations,
+  netDurations: durations,
+  lateSince: recent,
+  expected: amount,
+  canaries: list(text),
+  soakingSince: recent,
+  soakedAt: recent,
+  traces: list(list(scalar('a number', (value) => typeof value === 'number'))),
+  restartedBy: text,
+  zone: text,
+  podHoldSince: recent,
+  closed: list(object({ name: text, since: recent, stuckSince: recent }, ['name', 'since'])),
+  workloads: list(scalar('a UID and a count', (value) => Array.isArray(value) && text.fits(value[0]) && amount.fits(value[1]))),
+  workloadFacts: list(object({ owner: text, crashing: amount, isFinite: flag })),
+  unseenSince: recent,
+  broken: list(text),
+  wasReady: map(amount),
+  ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
+  trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle') }, ['node']),
+  unproven: object({ witness: text, missingSince: recent, tries: amount }, ['witness']),
+  tracked: list(trackedNode),
+  baselines: list(baselineShape),
+  targets: map(text),
+  changingSince: recent,
+  checks: list(
+    object({ name: text, when: oneOf('before', 'after'), isOk: flag, detail: text, node: text, since: recent }, ['name', 'when']),
+  ),
+  checkedAt: recent,
+  hooks: list(hookedNode),
+};
+
+const progressShape = object(fields, Object.keys(noProgress));
+
+const fieldNames = Object.keys(fields) as readonly (keyof RolloutProgress)[];
+
+/** The known fields in a fixed order, so that the same progress always gives the same JSON. */
+export function knownProgress(progress: RolloutProgress): object {
+  const known: Record<string, unknown> = {};
+  for (const key of fieldNames) if (progress[key] !== undefined) known[key] = progress[key];
+  known['running'] = progress.running.map(({ name, since, grace }) => ({ name, since, grace }));
+  return known;
+}
+
+export const formatProgress = (progress: RolloutProgress): string => JSON.stringify(knownProgress(progress));
+
+/** Undefined if the text is damaged. */
+export const parseProgress = (stored: string | undefined): RolloutProgress | undefined =>
+  stored === undefined ? undefined : readProgress(parseJson(stored));
+
+export const readProgress = (value: unknown): RolloutProgress | undefined =>
+  progressShape.fits(value) ? (value as RolloutProgress) : undefined;
+
+/** Each policy measures its own soak from the stored start. */
+export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Pick<Rules, 'soak'>): boolean =>
+  Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;

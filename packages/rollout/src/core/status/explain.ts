@@ -1,0 +1,156 @@
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { notesOf, risksOf } from '../../drain/check.js';
+import { longestGrace } from '../../drain/force.js';
+import { selectedPods } from '../../policy/pod-selector.js';
+import { podsToDrain, staysBecause } from '../../drain/pods.js';
+import { hasShownLife } from '../../node/heartbeats.js';
+import { isUpdatedByGardenlet } from '../../node/other-programs.js';
+import { taintWaitEnd } from '../../node/taints.js';
+import { advice, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
+import { podName } from '../../objects/helpers.js';
+import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { isoTime } from '../../objects/time.js';
+import { goesLast } from '../gates/budgets.js';
+import { nodeBlocker } from '../gates/candidates.js';
+import { poolBlocker } from '../gates/gates.js';
+import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
+import { isAboutHealth } from '../gates/policy.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { isFitForRelease } from '../observe/nodes.js';
+import { verdictBlocker } from '../observe/tracks.js';
+import { setAsideBlocker } from '../record/set-aside.js';
+import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
+import { awaitedTaint } from '../steps/release.js';
+import type { Starts } from '../outcome.js';
+import type { RolloutContext } from '../types.js';
+import { doneReason, drainReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
+import { isAboutNodes, unwritableNodes } from './wait.js';
+
+/** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
+export function selectionStop(rollout: RolloutContext): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
+  const stop = rollout.halt();
+  const found = stop && { code: stop.code, blocker: stop };
+  if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT') return found;
+  const { blocker, start, skipped } = rollout.starts();
+  // A node that is still coming up counts as away anyway.
+  if (stop?.code === 'NO_FREE_SLOT' && blocker?.code === 'NODE_WORSE' && blocker.until !== undefined) return found;
+  if (stop === undefined && (blocker as Blocker | undefined)?.code === 'PODS_NOT_STARTING')
+    return { code: blocker!.code, blocker: blocker! };
+  if (blocker !== undefined && (stop?.code !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker))) return { code: 'POLICY', blocker };
+  return found ?? (start.length === 0 && skipped.size > 0 ? { code: 'NOTHING_TO_SELECT', blocker: reasons.nothingToSelect } : undefined);
+}
+
+/**
+ * What the record and people's decisions say about a node, where that matters more than its phase.
+ *
+ * @param each undefined if the node does not exist
+ */
+export function recordedReason(rollout: RolloutContext, starts: Starts | undefined, name: string, each?: RolloutNode): Blocker | undefined {
+  const verdict = starts?.verdicts.get(name);
+  const refused = each?.phase === 'Failed' || verdict !== undefined ? undefined : refusedWrites(unwritableNodes(rollout), name);
+  if (verdict !== undefined && (verdict.isFailed || !holdsSlot(each?.phase ?? 'Idle')) && !starts?.start.includes(name))
+    return verdictBlocker(name, verdict);
+  const isJudged = each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
+  // While nodes wait, their lines give the reason.
+  const isLast = isJudged && starts.verdicts.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
+  const isIll = each?.state === 'done' && starts?.blocker?.action?.node === name;
+  const proof = (isLast || isIll) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
+  return setAsideBlocker(rollout.setAside, name) ?? refused ?? proof;
+}
+
+/**
+ * What a node that we drive waits for, by its phase.
+ *
+ * @param stop the blocker of `selectionStop`
+ */
+export function phaseReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
+  const { node, phase } = each;
+  if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
+  // No step of an update is taken on such a node.
+  if (each.isGoing && holdsSlot(phase)) return blocked('DELETION', 'the node is being deleted');
+  const wait = minReadyWait(rollout, each);
+  if (wait !== undefined) return wait;
+  if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
+  if (phase === 'Draining')
+    return isDrainedElsewhere(rollout, each) ? untilDrained(rollout, each, reasons.machineController) : drainReason(rollout, each);
+  if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') return updateReasonIn(rollout, each);
+  return phase === 'Succeeded' ? releaseReason(rollout, each) : waitingReason(rollout, each, stop && waitReason(stop));
+}
+
+function waitingReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker | undefined): Blocker {
+  if (each.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
+  if (each.phase === 'Idle' && each.isPaused) return reasons.paused;
+  const isPassedOver = each.phase === 'Idle' || (!isByPerson(each) && (stop === undefined || isAboutNodes(stop)));
+  const skipped =
+    nodeBlocker(rollout, each) ?? rollout.starts().skipped.get(each.name) ?? (isPassedOver ? goesLast(rollout, each) : undefined);
+  if (each.phase === 'Idle' && skipped === undefined) return blocked('START', 'becomes a candidate next');
+  if (each.phase === 'Idle' && skipped !== undefined)
+    return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
+      help: skipped.help,
+      until: skipped.until,
+      action: skipped.action,
+    });
+  return (
+    skipped ?? (isByPerson(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ?? blocked('SLOT', 'gets a slot next')
+  );
+}
+
+/** The limit of the node's group is named unless something else stops the whole pool. */
+const slotReason = (rollout: RolloutContext, each: RolloutNode, stop: Blocker | undefined): Blocker | undefined =>
+  (stop === undefined || stop.code === 'NO_FREE_SLOT' ? groupOf(rollout, each).blocker : undefined) ?? stop;
+
+function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const halt = poolBlocker(rollout, undefined);
+  if (each.phase === 'Candidate') return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
+  const { start, verdicts, blocker } = rollout.starts();
+  if (halt !== undefined || start.includes(each.name)) return halt;
+  const { manualMaximumParallel: most = Infinity } = rollout.policy;
+  const holders = [...new Set([...slotHolders(rollout), ...verdicts.keys(), ...start])].sort();
+  if (holders.length < most) return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
+  return blocked('NO_FREE_SLOT', `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`);
+}
+
+function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
+  if (rollout.driver.judgeSuccess(each).is !== 'confirmed') return rollout.driver.whyUnconfirmed(each);
+  if (!each.isReady) return reasons.notReady;
+  if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks))
+    return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since');
+  if (!isFitForRelease(rollout, each))
+    return blocked(
+      'NODE_NOT_READY',
+      'updated and Ready, but another condition is unhealthy, so it keeps its slot',
+      advice({ type: 'inspect', node: each.name }),
+    );
+  const taint = awaitedTaint(rollout, each);
+  return taint === undefined
+    ? reasons.move
+    : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it keeps its slot`, {
+        until: isoTime(taintWaitEnd(each.marks)),
+      });
+}
+
+/** What to know about a node's pods before or during its drain. */
+export function notesOn(
+  { podsOn, policy, now }: RolloutContext,
+  { name, marks: { claim }, isUpdated, settings }: RolloutNode,
+  isDrainedByManager = false,
+): readonly string[] {
+  if (isUpdated && claim === undefined) return [];
+  const pods = selectedPods(podsOn(name), policy.drainPodSelector);
+  // The node's blocker covers budgets. Replicas and features cannot be judged from one pool.
+  const risks = risksOf(podsToDrain(pods, claim?.since), {
+    drainTimeoutMilliseconds: longestGrace(isDrainedByManager ? { ...policy, onDrainTimeout: 'force' } : policy, settings),
+    now,
+    budgetsOf: () => [],
+    deadlockOf: () => undefined,
+    isOverridden: () => false,
+    replicasOf: () => undefined,
+    localClaims: () => [],
+    missingFeatures: () => [],
+  });
+  const returned = pods.filter((pod) => staysBecause(pod, claim?.since) === 'returned').map(podName);
+  return [
+    ...notesOf(risks),
+    ...returned.map((pod) => `pod ${pod} tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays`),
+  ];
+}

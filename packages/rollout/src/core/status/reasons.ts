@@ -1,0 +1,129 @@
+import { causeOf } from '../../drain/budgets.js';
+import { isUnreachable } from '../../drain/force.js';
+import { lastingBlocker } from '../../drain/override.js';
+import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
+import { readyMarkSince } from '../../node/other-programs.js';
+import { holdBlocker } from '../../node/hold.js';
+import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
+import { listed, own, podName } from '../../objects/helpers.js';
+import { reasons } from '../../objects/reasons.js';
+import { timeoutOf, timestamp } from '../../objects/time.js';
+import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
+import type { RolloutNode } from '../node.js';
+import { awaitedTrial } from '../observe/trial.js';
+import { isDenial } from '../steps/drain-progress.js';
+import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
+import type { RolloutContext } from '../types.js';
+
+// What a node waits for at the steps that look the same under every orchestrator.
+
+/** The end of a wait, unless it has passed or is not known. */
+export function deadlineOf(since: string | undefined, milliseconds: number, now: string): string | undefined {
+  const end = Date.parse(since ?? '') + milliseconds;
+  return end > Date.parse(now) && end < Date.UTC(9999, 0) ? timestamp(end) : undefined;
+}
+
+/** What a node waits for from its ready mark until its agent succeeds. */
+export function updateReason(
+  { name, phase, marks: found }: Pick<RolloutNode, 'name' | 'phase' | 'marks'>,
+  timeoutMilliseconds: number,
+  now: string,
+): Blocker {
+  const { attempt, failureMessage, results, reason } = found;
+  const isReported = results.includes('failed') || reason === 'UpdateFailed';
+  if (phase === 'Failed') return failureReason(name, failureMessage ?? (isReported ? 'the node agent reported a failure' : undefined));
+  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
+  const cause =
+    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent';
+  return blocked('AGENT', cause, { until: deadlineOf(readyMarkSince(found), timeoutMilliseconds, now) });
+}
+
+/** The same where the driver knows the node's own timeout. */
+export const updateReasonIn = (rollout: RolloutContext, each: RolloutNode): Blocker =>
+  (each.phase === 'Updating' && rebootRequest(each) !== undefined ? rebootBlocker(rollout, each) : undefined) ??
+  updateReason(each, timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds), rollout.now);
+
+/** A wait for a machine controller's drain, with the drain's deadline unless it has an end of its own. */
+export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
+  const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  const until = blocker.until ?? deadlineOf(found.claim?.since ?? found.reasonSince, timeout, now);
+  return until === undefined ? blocker : { ...blocker, until };
+}
+
+export const failureReason = (name: string, message = 'the update did not finish in time'): Blocker =>
+  blocked('FAILED', message, retryAdvice(name));
+
+/** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
+export const waitReason = (blocker: Blocker): Blocker =>
+  blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST' ? { ...blocker, code: 'NO_FREE_SLOT' } : blocker;
+
+/** What a node waits for while we drain it. What does not move is named before what does. */
+export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
+  const drain = drainOf(rollout, each);
+  if (drain === undefined) return blocked('SLOT', 'its slot is recorded next');
+  const { plan, deadline } = drain;
+  if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
+  if (plan.isUnreachable)
+    return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
+      help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
+    });
+  if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
+  if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
+    return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new template next');
+  if (plan.isDrained) return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
+  const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
+  return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
+}
+
+function podsReason(rollout: RolloutContext, each: RolloutNode, { plan, stuck, refusal }: Drain): Blocker {
+  const force = rollout.policy.onDrainTimeout === 'force' ? '; without progress, the pod is deleted after the timeout' : '';
+  const end = plan.asksUntil === undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
+  const refused = plan.force === undefined ? refusal : undefined;
+  const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
+  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, stuck[0]!, refused)}${end}`, blocker);
+  if (refused !== undefined) {
+    const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
+    return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`);
+  }
+  if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
+  const deleted = plan.end.length + plan.remove.length;
+  if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
+  const [leaving] = plan.waiting;
+  const last = rollout
+    .podsOn(each.name)
+    .filter((pod) => isLeftForLast(plan, pod))
+    .map(podName);
+  const isOnlyCritical = last.length === plan.waiting.length;
+  const then = last.length === 0 ? '' : `; critical pods leave last: ${listed(last, 3)}`;
+  if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0))
+    return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`);
+  const [volume = ''] = plan.volumes;
+  return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`);
+}
+
+/** Throttling and missing permissions must not be blamed on a disruption budget. */
+const refusals: Readonly<Record<Exclude<EvictionAnswer['outcome'], 'accepted'>, BlockerCode>> = {
+  blocked: 'EVICTION_BLOCKED',
+  throttled: 'EVICTION_THROTTLED',
+  'several-budgets': 'SEVERAL_BUDGETS',
+  forbidden: 'EVICTION_FORBIDDEN',
+  error: 'EVICTION_ERROR',
+};
+
+const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count} pods are`);
+
+/** A disruption budget that blocks the node's drain however long it waits. */
+export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
+  const found = disruptions.on(name).map(lastingBlocker).find(Boolean);
+  return found && blocked(found.code, causeOf(found), { help: found.help });
+}
+
+/** A node that is up to date, with whatever would get in the way of its next update. */
+export function doneReason(rollout: RolloutContext, { name, node }: RolloutNode): Blocker {
+  const hold = holdBlocker(node, rollout.now);
+  if (hold !== undefined) return because('DONE', `up to date, and ${hold.cause}`, hold);
+  const stall = budgetReason(rollout, name);
+  return stall === undefined
+    ? blocked('DONE', 'up to date')
+    : because('DONE', `up to date, but its next drain may stall on ${stall.cause}`, stall);
+}

@@ -1,0 +1,143 @@
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
+import { type Finding, holdsSlot, type Leader, type Phase } from '@gardener-inplace/node-state';
+import type { Staging } from '@gardener-inplace/node-state/agent';
+import { lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
+import { isMoving } from '../../drain/pods.js';
+import { type AgentProblem, agentProblemsOf } from '../../node/agent-problems.js';
+import { closedBy } from '../../node/closed.js';
+import { successTime } from '../../node/history.js';
+import { type Blocker, sentenceOf } from '../../objects/blocker.js';
+import { countOf, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
+import type { Evidence, Subject } from './evidence.js';
+import type { RolloutNode } from '../node.js';
+import { isServing, nothingStarts, symptomOf } from '../observe/pods.js';
+import { type SetAsideNodes, setAsideText } from '../record/set-aside.js';
+import type { Starts } from '../outcome.js';
+import type { Budget, RolloutContext } from '../types.js';
+import { type NodeVersions, versionsOf } from './versions.js';
+
+/** The state of one node and what it is waiting for. */
+export interface NodeReport {
+  readonly node: string;
+  /** The node that the machine names, if its Node object was not found; `node` is then empty. */
+  readonly missingNode?: string;
+  readonly machine: string;
+  readonly zone: string;
+  readonly phase: Phase;
+  readonly isUpdated: boolean;
+  /** The kubelet, operating system and kernel that it runs. Absent if it reports none. */
+  readonly versions?: NodeVersions;
+  /** Stable code of what it waits for. Later releases may add codes. */
+  readonly waitsFor: Blocker['code'];
+  /** The cause and the help of `blocker` in one sentence. */
+  readonly detail: string;
+  /** What it waits for, in parts. */
+  readonly blocker: Blocker;
+  /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
+  readonly isTimedOut?: boolean;
+  /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
+  readonly evacuations: readonly string[];
+  readonly findings: readonly Finding[];
+  /** What the node's agent reports as wrong. Absent if there is nothing. */
+  readonly agentProblems?: readonly AgentProblem[];
+  /** The policy's `owner`, while the node has our `PreferNoSchedule` taint. New pods avoid such a node until it is updated. */
+  readonly taintedBy?: string;
+  /** Whether the agent has fetched what the update needs, and who asked it to. Absent if the Node says nothing about that. */
+  readonly staging?: Staging;
+  /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
+  readonly notes: readonly string[];
+}
+
+interface ReportFacts extends Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'>, Omit<Subject, 'node'> {
+  readonly leader?: Leader | undefined;
+}
+
+export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | undefined): NodeReport {
+  const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
+  const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
+  const agentProblems = agentProblemsOf(node);
+  const staging = stagingOf(node);
+  const versions = versionsOf(node);
+  const taintOwner = taintedBy(node);
+  return {
+    node: nameOf(node),
+    machine,
+    zone: zoneOf(node),
+    phase,
+    isUpdated,
+    ...(versions && { versions }),
+    waitsFor: blocker.code,
+    detail: sentenceOf(blocker),
+    blocker,
+    evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
+    findings: lint(node, leader),
+    ...(agentProblems.length > 0 && { agentProblems }),
+    ...(taintOwner !== undefined && { taintedBy: taintOwner }),
+    ...((staging.report ?? staging.request) && { staging }),
+    notes,
+  };
+}
+
+/** The line of a node that does not exist. */
+export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
+  nodeReport({ metadata: { name } }, { machine: '', phase: 'Idle', isUpdated: false, blocker, notes: [], pods: [] }, undefined);
+
+/** A setting or state of a pool that needs attention. */
+export interface PoolWarning {
+  readonly code:
+    | 'BUDGET_RAISED'
+    | 'CANARY_IDLE'
+    | 'FITS_NO_WINDOW'
+    | 'KEY_IGNORED'
+    | 'LIMIT_UNREADABLE'
+    | 'NOBODY_LEADS'
+    | 'NODE_CLOSED'
+    | 'NOTHING_STARTS'
+    | 'POLICY_UNKNOWN'
+    | 'SELECTS_ONLY'
+    | 'SET_ASIDE';
+  readonly detail: string;
+  readonly help: string;
+  /** For `FITS_NO_WINDOW`: all nodes that it is about. */
+  readonly nodes?: readonly string[];
+}
+
+/** For an updated node. It also shows outside a rollout, and where no program of ours is running. */
+export function startWarnings(
+  { name, node }: Pick<RolloutNode, 'name' | 'node'>,
+  pods: readonly Pod[],
+  now: string,
+): readonly PoolWarning[] {
+  const isLasting = (pod: Pod): boolean => (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
+  const detail = `none of the pods that have landed on node ${name} has started since its update`;
+  const help = 'check their events, and stop the rollout if the update is the cause';
+  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting) ? [{ code: 'NOTHING_STARTS', detail, help }] : [];
+}
+
+/** Nodes that are set aside and no longer exist have no line of their own in a report. */
+export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
+  const absent = [...setAside].filter(([name]) => !shown.includes(name)).map(([name, entry]) => `${name}, ${setAsideText(entry)}`);
+  const help = 'to stop showing a node, undo the decision';
+  return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
+}
+
+/** The objects do not show whether the owner of the taint is still running, so every closed node is named. */
+export const closedWarnings = (nodes: readonly { readonly node: Node }[]): readonly PoolWarning[] =>
+  [...groupBy(nodes, ({ node }) => closedBy(node))].map(([owner, closed]) => ({
+    code: 'NODE_CLOSED',
+    detail: `closed to new pods by ${owner || 'an unknown owner'}: ${listed(closed.map(({ node }) => nameOf(node)).sort())}`,
+    help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
+  }));
+
+export const lastingSilence = ({ nodes, podsOn, now }: RolloutContext): readonly PoolWarning[] =>
+  nodes.flatMap((each) =>
+    each.isUpdated && each.phase === 'Idle' && successTime(each.marks) ? startWarnings(each, podsOn(each.name), now) : [],
+  );
+
+/** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
+export function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {
+  const judged = nodes.filter(({ name, isGoing }) => !isGoing && verdicts.has(name));
+  const more = countOf(judged, (each) => each.isWorking) + Math.max(0, verdicts.size - judged.length - missingCount);
+  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !verdicts.has(name) && closedBy(node) !== undefined);
+  return { ...limit, selected: limit.selected + closed, down: limit.down + more, free: Math.max(0, limit.free - more - closed) };
+}

@@ -1,0 +1,123 @@
+// The one status of a pool. Reports, conditions, metrics and Events are projections of it.
+import type { Phase } from '@gardener-inplace/node-state';
+import { type Blocker, blockerOf, hasTrait } from '../../objects/blocker.js';
+import { countOf, lazy } from '../../objects/helpers.js';
+import { rebootRequest } from '../gates/control-plane.js';
+import { isAboutHealth } from '../gates/policy.js';
+import { isLeftOut } from '../record/set-aside.js';
+import { followStall, stuckMilliseconds } from '../record/stall.js';
+import type { RolloutContext } from '../types.js';
+import { evidenceOf } from './evidence.js';
+import { activityOf, isAboutNodes, type Line, type StatusInput, waitOf } from './wait.js';
+
+/** Where a pool stands. It has the same meaning for every kind of pool. */
+export interface PoolStatus {
+  /**
+   * `done`: every node is updated and has passed all checks. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may
+   * change by itself. `held`: only a pause, holds or a person's selection are left. `stopped`: it needs a person, and nothing moves.
+   */
+  readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
+  /** Why no further node starts, or why the pool is not done although none is left to start. */
+  readonly blocker: Blocker | undefined;
+  /**
+   * What a person has to look at: a failure or an invalid pool at once, and an unplanned wait once the pool has made no
+   * progress for an hour. No decision depends on it.
+   */
+  readonly needsPerson: Blocker | undefined;
+  /** How many `nodes` there are, and how many of them are `done`, `updating` and `failed`. */
+  readonly counts: { readonly nodes: number; readonly updated: number; readonly updating: number; readonly failed: number };
+  /** Includes nodes that were lost. One that is set aside unfinished is `waiting`. */
+  readonly nodes: readonly {
+    readonly name: string;
+    /** `Failed` also if the node is overdue, or has been worse or lost for too long. */
+    readonly phase: Phase;
+    readonly state: 'waiting' | 'updating' | 'failed' | 'done';
+    /** Why it failed. */
+    readonly detail?: string;
+  }[];
+}
+
+/** The status, and the clock to store. The status is computed when it is asked for. */
+export function judgePool(rollout: RolloutContext, input: StatusInput) {
+  const lines = withStates(rollout, input);
+  const open = lines.filter(({ state, name }) => state !== 'done' && !isLeftOut(rollout.setAside, name));
+  const proof = isAboutHealth(input.starts?.blocker) ? input.starts?.blocker : undefined;
+  const isComplete = open.length === 0 && (proof ?? input.unfinished ?? rollout.driver.unreadable) === undefined;
+  const wait = waitOf(rollout, input, open, proof);
+  const clock = followStall(rollout.record?.stall, wait && activityOf(rollout, input, wait), rollout.now);
+  const waited = wait?.is === 'unplanned' ? (clock.stall?.waited ?? 0) : undefined;
+
+  function status(): PoolStatus {
+    const { explained } = evidenceOf(rollout.cluster);
+    const reasonOf = ({ reason, member }: Line): Blocker =>
+      member === undefined ? reason() : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
+    const named = (line: Line): Blocker => withNode(reasonOf(line), line.name);
+    const urgent = urgentCause(rollout, input, open, named);
+    const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
+    const stuck = cause && ('reason' in cause ? named(cause) : cause);
+    const needsPerson = urgent ?? (stuck && asStuck(stuck));
+    const nodes = lines.map(({ name, phase, state, reason }) =>
+      state === 'failed' ? { name, phase: 'Failed' as const, state, detail: reason().cause } : { name, phase, state },
+    );
+    const count = (wanted: Line['state']): number => countOf(lines, ({ state }) => state === wanted);
+    const counts = { nodes: lines.length, updated: count('done'), updating: count('updating'), failed: count('failed') };
+    const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
+    const idle = needsPerson !== undefined ? 'stopped' : wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
+    const first = firstInLine(open);
+    // No free slot would help while a node waits for the control plane to agree to its reboot.
+    const asking = open.find(({ member, reason }) => member && rebootRequest(member) !== undefined && reason().code === 'CONTROL_PLANE');
+    const blocker = asking?.reason() ?? (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
+    return {
+      state: isComplete && needsPerson === undefined ? 'done' : isMoving ? 'rolling' : idle,
+      blocker: isComplete ? undefined : open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : blocker,
+      needsPerson,
+      counts,
+      nodes,
+    };
+  }
+
+  /** When the pool is stuck unless something changes, in milliseconds. */
+  const stuckAt = waited === undefined || waited >= stuckMilliseconds ? Infinity : Date.parse(rollout.now) + stuckMilliseconds - waited;
+  return { isComplete, clock, requeueAt: Math.min(stuckAt, clock.isDue ? Infinity : (clock.dueAt ?? Infinity)), status: lazy(status) };
+}
+
+/** Advice to wait no longer holds. */
+function asStuck(blocker: Blocker): Blocker {
+  const cause = `${blocker.cause}; the pool has made no progress for an hour or more`;
+  const isStated = blocker.detail !== blocker.cause;
+  const help =
+    blocker.help === 'no action needed' ? "check that the pool's program is running, and its log" : isStated ? blocker.help : undefined;
+  return blockerOf({ ...blocker, cause, help });
+}
+
+function withStates({ setAside }: RolloutContext, { lines, starts, starting = [] }: StatusInput): readonly Line[] {
+  if (setAside.size + starting.length + (starts?.verdicts.size ?? 0) === 0) return lines;
+  const granted = new Set(starting);
+  return lines.map((line) => {
+    const verdict = starts?.verdicts.get(line.name);
+    if (granted.has(line.name)) return { ...line, state: 'updating', isStarting: true };
+    if (line.state !== 'done' && isLeftOut(setAside, line.name)) return { ...line, state: 'waiting' };
+    return verdict === undefined ? line : { ...line, state: verdict.isFailed ? 'failed' : 'updating' };
+  });
+}
+
+/** With nothing to select, a node that is not finished says why. */
+const firstInLine = (open: readonly Line[]): Line | undefined =>
+  ['Selected', 'Candidate', 'Failed'].map((wanted) => open.find(({ phase }) => phase === wanted)).find(Boolean) ?? open[0];
+
+/** A failure or an invalid pool, even while other nodes go on. */
+function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInput, open: readonly Line[], named: (line: Line) => Blocker) {
+  const ofPool = [rollout.driver.unreadable, stop, starts?.blocker].find((each) => hasTrait(each, 'urgent'));
+  if (ofPool !== undefined) return ofPool;
+  const failed = open.find(({ state }) => state === 'failed');
+  if (failed !== undefined) return named(failed);
+  const obstacleOfLine = ({ doubt, member, state }: Line) =>
+    doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
+  return open.map(obstacleOfLine).find((each) => hasTrait(each, 'urgent')) ?? alarm;
+}
+
+/** Most reasons of a node do not name it. */
+export const withNode = (blocker: Blocker, node: string | undefined): Blocker =>
+  !node || blocker.cause.split(/[\s,;:()]+/).includes(node)
+    ? blocker
+    : { ...blocker, cause: `on ${node}, ${blocker.cause}`, detail: `on ${node}, ${blocker.detail}` };

@@ -1,0 +1,157 @@
+// What a pool waits for, whether somebody planned that, and what counts as progress.
+import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
+import { podsToDrain } from '../../drain/pods.js';
+import { readyMarkSince } from '../../node/other-programs.js';
+import { holdBlocker } from '../../node/hold.js';
+import { type Blocker, hasTrait } from '../../objects/blocker.js';
+import { own } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
+import { maxSlots } from '../gates/limit.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { verdictBlocker } from '../observe/tracks.js';
+import type { Activity } from '../record/stall.js';
+import type { Starts } from '../outcome.js';
+import type { RolloutContext } from '../types.js';
+
+/** One node of a status. Its reason is costly, and most plans need that of a few nodes only. */
+export interface Line {
+  readonly name: string;
+  readonly phase: Phase;
+  readonly state: 'waiting' | 'updating' | 'failed' | 'done';
+  readonly reason: () => Blocker;
+  /** Why it is neither updated nor about to be, whatever the core makes of it. */
+  readonly doubt?: Blocker | undefined;
+  /** Absent if the node does not exist, or is not the pool's to update. */
+  readonly member?: RolloutNode | undefined;
+  /** It gets its slot with this plan. */
+  readonly isStarting?: boolean;
+}
+
+export function lineOf(member: RolloutNode, reason: () => Blocker, doubt?: Blocker): Line {
+  const { name, phase, state, isUpdated } = member;
+  // A node that is being deleted needs no update.
+  const known = state === 'leaving' ? (isUpdated && phase === 'Idle' ? 'done' : 'waiting') : state;
+  const isUnfinished = known === 'done' && (doubt !== undefined || phase !== 'Idle');
+  return { name, phase, state: isUnfinished ? (holdsSlot(phase) ? 'updating' : 'waiting') : known, reason, doubt, member };
+}
+
+/** The nodes that keep a slot although they are not among `lines`. */
+export const lostLines = (starts: Starts | undefined, lines: readonly Pick<Line, 'name'>[]): readonly Line[] =>
+  [...(starts?.verdicts ?? [])]
+    .filter(([name]) => !lines.some((line) => line.name === name))
+    .map(([name, verdict]) => ({ name, phase: 'Idle', state: 'updating', reason: () => verdictBlocker(name, verdict) }));
+
+/** What a driver knows beyond the core. */
+export interface StatusInput {
+  readonly lines: readonly Line[];
+  /** Why the pool as a whole starts no node. */
+  readonly stop: Blocker | undefined;
+  /** Undefined if the policy does not apply. */
+  readonly starts: Starts | undefined;
+  /** The nodes that get their slot with this plan. A reader leaves it out. */
+  readonly starting?: readonly string[] | undefined;
+  /** Why the pool is not done even if all its nodes are. */
+  readonly unfinished?: Blocker | undefined;
+  /** Work that is left beside the nodes, and that should take moments. */
+  readonly chore?: Blocker | undefined;
+  /** It needs a person at once. */
+  readonly alarm?: Blocker | undefined;
+  /** Somebody planned that no node starts now. */
+  readonly isPlanned?: boolean;
+  /** A person has changed the pool since its record was stored. */
+  readonly isEdited?: boolean;
+}
+
+type Wait =
+  | { readonly is: 'unplanned'; readonly cause: Line | Blocker }
+  | { readonly is: 'planned' | 'updating'; readonly isHeld?: boolean };
+
+/** Whether a pool's blocker only says that each of its nodes has a reason of its own. */
+export const isAboutNodes = (stop: Blocker | undefined): boolean =>
+  ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop?.code ?? '');
+
+/**
+ * Undefined if the pool has no work. A node that is away or does not answer comes first, because the others mostly wait for it.
+ *
+ * @param open the nodes that are not done and not set aside
+ * @param proof what updated nodes still have to prove
+ */
+export function waitOf(rollout: RolloutContext, input: StatusInput, open: readonly Line[], proof: Blocker | undefined): Wait | undefined {
+  const { stop, starts } = input;
+  if (open.length === 0 && proof === undefined) return input.chore && { is: 'unplanned', cause: input.chore };
+  const isPlanned = (blocker: Blocker | undefined): boolean => {
+    if (blocker?.code === 'AGENT') return blocker.until !== undefined;
+    if (blocker?.code === 'OTHER_POOL_FIRST') return input.isPlanned === true;
+    return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || starts?.progress?.restartedBy === undefined);
+  };
+  const away = open.filter(({ state }) => state !== 'waiting');
+  // The reason of a drain is costly, and planned only if a pause keeps its next target back.
+  const isDraining = ({ phase, member }: Line): boolean =>
+    phase === 'Draining' && (member?.target !== undefined || member?.selection === 'handed-over');
+  const stalled =
+    away.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
+    open.find((line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line));
+  if (stalled !== undefined) return { is: 'unplanned', cause: stalled };
+  if (away.length > 0) return { is: 'updating' };
+  const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
+  if (rollout.isPaused || (waiting.length === 0 && proof === undefined)) return { is: 'planned', isHeld: true };
+  if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop)) return { is: 'planned' };
+  const ofNodes = input.isPlanned
+    ? undefined
+    : isAboutNodes(stop) || stop === undefined
+      ? waiting.find(({ reason }) => !isPlanned(reason()))
+      : stop;
+  const cause = proof ?? ofNodes;
+  return cause === undefined ? { is: 'planned' } : { is: 'unplanned', cause };
+}
+
+const isHeld = ({ now }: RolloutContext, { member }: Line): boolean => member !== undefined && holdBlocker(member.node, now) !== undefined;
+
+const awaitsSelection = ({ member, phase }: Line): boolean => member !== undefined && isByPerson(member) && phase === 'Candidate';
+
+/** An agent's clock may be this far ahead. */
+const clockSkew = 5 * minute;
+
+/** These keep the record small. */
+const mostDrains = 2 * maxSlots;
+const mostUnwritable = 20;
+
+export function activityOf(rollout: RolloutContext, { starting = [], isEdited = false }: StatusInput, wait: Wait): Activity {
+  const { nodes, podsOn, record, cluster, now } = rollout;
+  const time = Date.parse(now);
+  const pods: [string, number][] = [];
+  let progressAt = 0;
+  for (const { name, state, isUntouched: isDraining, marks: found } of nodes) {
+    // The fewest so far, so that a drain which starts again is no progress.
+    const fewest = own(record?.stall?.pods, name) ?? Infinity;
+    if (isDraining === true || starting.includes(name))
+      pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), found.claim?.since).length)]);
+    else if (state === 'waiting' && fewest < Infinity) pods.push([name, fewest]);
+    else if (state !== 'waiting')
+      for (const each of milestonesOf(found)) if (each > progressAt && each <= time + clockSkew) progressAt = Math.min(each, time);
+  }
+  const unwritable = Object.entries(cluster.unwritable ?? {}).filter(([name]) => nodes.some((each) => each.name === name));
+  const sorted = <T>(entries: readonly (readonly [string, T])[], most: number) =>
+    entries.length === 0 ? undefined : Object.fromEntries(entries.toSorted(([a], [b]) => (a < b ? -1 : 1)).slice(0, most));
+  return {
+    wait: wait.is,
+    progressAt,
+    pods: sorted(pods, mostDrains),
+    unwritable: sorted(
+      unwritable.map(([name, cause]) => [name, cause.slice(0, 300)] as const),
+      mostUnwritable,
+    ),
+    isNewRollout: rollout.targets().isNewRollout === true,
+    isEdited,
+    isBeginning: wait.is === 'unplanned' && 'reason' in wait.cause && wait.cause.phase === 'Idle' && wait.cause.reason().code === 'START',
+  };
+}
+
+/** When a node's drain ended, and when its agent did. A time that is absent is NaN. */
+const milestonesOf = (found: NodeMarks): readonly number[] =>
+  [readyMarkSince(found), found.attempt?.ended, found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined].map((each) =>
+    Date.parse(each ?? ''),
+  );
+
+/** A program that writes knows which nodes refuse that. One that only reads takes them from the record. */
+export const unwritableNodes = ({ cluster, record }: RolloutContext) => cluster.unwritable ?? record?.stall?.unwritable;

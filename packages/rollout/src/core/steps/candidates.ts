@@ -1,0 +1,34 @@
+import { transitionFor } from '@gardener-inplace/node-state';
+import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
+import type { RolloutNode } from '../node.js';
+import { isDrainedElsewhere, markNode, transition, type UpdateContext } from './driver.js';
+import { staysProtected } from './release.js';
+import { taintOfCandidate } from './soft-taints.js';
+
+/**
+ * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs has started.
+ *
+ * @source machine-controller-manager, deployment_inplace.go
+ */
+export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const { name, marks: found, phase, target } = each;
+    if (target === undefined) return undefined;
+    if (!each.isUpdated) return phase === 'Idle' && !each.isPaused && !each.isLeaving ? markCandidate(rollout, each) : undefined;
+    // machine-controller-manager protects updated nodes from the autoscaler too. What it left behind goes with the rollout.
+    if (phase === 'Idle' && !staysProtected(rollout, each))
+      return decide('release', `Node/${name}`, 'the node is no longer being updated', markNode(rollout, each, ['release autoscaler']));
+    const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
+    // A drain that a machine controller has begun cannot be called off.
+    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) return undefined;
+    if (!isTakenUpElsewhere(found)) return transition(rollout, each, ['release', 'template-reverted']);
+    const why = 'the machine controller would otherwise keep draining the node';
+    return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
+  });
+
+function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+  const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
+  const queue = rollout.driver.isStanding === true ? (['join queue'] as const) : [];
+  return decide('candidate', `Node/${each.name}`, why, markNode(rollout, each, [...then, ...queue, ...taintOfCandidate(rollout, each)]));
+}

@@ -1,0 +1,105 @@
+// Whether a drain gets anywhere: its clock, the pods that are stuck, and the note that keeps both on the node.
+import { marks, type Pod } from '@gardener-inplace/api';
+import { type DrainNote, drainNoteOf } from '@gardener-inplace/node-state/internal';
+import { causeOf } from '../../drain/budgets.js';
+import { isReplaced } from '../../drain/evictions.js';
+import { evictionIntervalMilliseconds } from '../../drain/force.js';
+import { whyLeaving } from '../../drain/plan.js';
+import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { refusalOf } from '../../node/history.js';
+import { annotateNode } from '../../objects/write.js';
+import { countOf, isTerminating, own, podName } from '../../objects/helpers.js';
+import { minute, timeoutOf } from '../../objects/time.js';
+import { closedSince } from '../../policy/windows.js';
+import type { StuckPod } from '../gates/setbacks.js';
+import type { RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
+
+/** After so long without progress, critical pods pass a refused pod: it may be waiting for them. */
+export const refusedMilliseconds = minute;
+
+/** Times are milliseconds. */
+export function clockOf({ cluster, policy, rules, now }: RolloutContext, each: RolloutNode, since: string, remaining: readonly Pod[]) {
+  const [time, begun, note] = [Date.parse(now), Date.parse(since), drainNoteOf(each.node, since)];
+  const timeout = timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  // Even the shortest timeout leaves time for one eviction.
+  const patience = Math.max(timeout, evictionIntervalMilliseconds);
+  const windowEnd = (closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, begun) ?? Infinity) + patience;
+  const notedAt = Math.min(time, Date.parse(note.at ?? since));
+  // What leaves by force is no progress.
+  const isForced = policy.onDrainTimeout === 'force' && time > Math.min(notedAt + patience, windowEnd);
+  const steps = 2 * remaining.length - countOf(remaining, isTerminating);
+  const isAhead = !isForced && steps < (note.steps ?? Infinity);
+  const progressAt = isAhead && note.steps !== undefined ? time : notedAt;
+  // Jobs that outlast the default would take turns on the node for ever, since a new one lands whenever it is given back.
+  const { at = '', count = 0 } = refusalOf(each.node) ?? {};
+  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
+  const hasNewJob =
+    isDefault &&
+    remaining.some(
+      (pod) => !isReplaced(pod) && Date.parse(pod.metadata?.creationTimestamp ?? '') >= Date.parse(at) - clocksDifferByMilliseconds,
+    );
+  const deadline = Math.min(progressAt + patience * (hasNewJob ? 2 ** Math.min(count, 3) : 1), windowEnd);
+  return { time, begun, note, timeout, windowEnd, notedAt, isForced, steps, isAhead, progressAt, deadline };
+}
+
+type Clock = ReturnType<typeof clockOf>;
+
+/** Undefined while the pod has a chance: it is within its grace period, or has not been refused lately. */
+export function stuckPodOf({ disruptions, cluster }: RolloutContext, node: string, pod: Pod, clock: Clock): StuckPod | undefined {
+  const { time, deadline, note } = clock;
+  const stuck = (why: string): StuckPod => ({ pod, cause: `pod ${podName(pod)}: ${why}` });
+  const eviction = disruptions.on(node).find((each) => each.pod === pod);
+  if (eviction?.blocker !== undefined) return { pod, cause: causeOf(eviction.blocker), eviction };
+  const answer = isTerminating(pod) ? undefined : own(cluster.evictions, pod.metadata?.uid ?? '');
+  const isFresh = Date.parse(answer?.retryAt ?? '') > Math.min(deadline, time) - minute;
+  // A refusal by a budget that is open again is out of date.
+  const isLifted = answer?.outcome === 'blocked' && eviction !== undefined && Date.parse(answer.retryAt) <= Math.min(deadline, time);
+  if (answer !== undefined && isFresh && !isLifted && (answer.outcome !== 'accepted' || (answer.attempts ?? 0) > 2))
+    return stuck(quoteOf(answer));
+  if (time > deadline && Date.parse(pod.metadata?.creationTimestamp ?? '') > Date.parse(note.at ?? ''))
+    return stuck('it came back despite the cordon');
+  const leaving = whyLeaving(pod);
+  if (leaving !== undefined) return time <= Date.parse(pod.metadata?.deletionTimestamp ?? '') + minute ? undefined : stuck(leaving);
+  if (cluster.evictions !== undefined) return undefined;
+  if (note.refusal?.pod === podName(pod)) return stuck(note.refusal.detail);
+  return note.at !== undefined && time - clock.progressAt >= refusedMilliseconds ? stuck('it has not left') : undefined;
+}
+
+const quoteOf = ({ detail }: { readonly detail: string }): string => (detail.length > 400 ? `${detail.slice(0, 400)}...` : detail);
+
+/** A webhook or an admission policy may refuse with any status. */
+export const isDenial = (detail: string): boolean => /denied (the )?request/.test(detail);
+
+/** Readers can see a budget for themselves. */
+export const isTelling = ({ outcome, detail }: NonNullable<DrainNote['refusal']>): boolean => outcome !== 'blocked' || isDenial(detail);
+
+/** The API server names a webhook before the first colon. */
+const sourceOf = ({ outcome, detail }: Record<'outcome' | 'detail', string>): string => outcome + (/^[^:]{0,300}:/.exec(detail)?.[0] ?? '');
+
+/** The noted refusal for as long as its source is the same, so that one which is worded anew each time causes no writes. */
+export function refusalAmong(
+  { cluster }: RolloutContext,
+  pods: readonly Pod[],
+  { note: { refusal: noted }, begun }: Clock,
+): DrainNote['refusal'] {
+  const refusals = pods.flatMap((pod) => {
+    const answer = own(cluster.evictions, pod.metadata?.uid ?? '');
+    if (isTerminating(pod) || answer?.outcome === 'accepted' || Date.parse(answer?.retryAt ?? '') < begun) return [];
+    if (noted?.pod === podName(pod) && sourceOf(noted) === sourceOf(answer ?? noted)) return noted;
+    return answer === undefined ? [] : { pod: podName(pod), outcome: answer.outcome, detail: quoteOf(answer) };
+  });
+  const telling = refusals.some(isTelling) ? refusals.filter(isTelling) : refusals;
+  return telling.find((each) => each === noted) ?? telling[0];
+}
+
+export function noteWrites({ disruptions, cluster }: RolloutContext, { name, node }: RolloutNode, stored: DrainNote, changes: DrainNote) {
+  const known = stored.deadlocks ?? [];
+  const deadlocks = [...new Set([...known, ...disruptions.on(name).flatMap(({ deadlock }) => deadlock?.budgets ?? [])])];
+  const isFirst = deadlocks.length > known.length;
+  const isNews =
+    changes.refusal !== undefined && changes.refusal !== stored.refusal && (stored.at !== undefined || isTelling(changes.refusal));
+  if (!(isFirst || isNews || changes.at !== undefined) || own(cluster.unwritable, name) !== undefined) return {};
+  const writes = [annotateNode(node, { [marks.drain]: JSON.stringify({ ...stored, ...changes, ...(isFirst && { deadlocks }) }) })];
+  return isFirst ? { before: writes } : { after: writes };
+}

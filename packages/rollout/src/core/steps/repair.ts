@@ -1,0 +1,55 @@
+import type { Effect } from '@gardener-inplace/node-state';
+import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { readyMarkSince } from '../../node/other-programs.js';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import { hasSlot } from '../observe/nodes.js';
+import { markNode, type UpdateContext } from './driver.js';
+
+/** Undoes what others did to a node that we drive: a stale ready mark, a lost cordon or label, or a cordon of ours without a slot. */
+export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const [why = '', effects = []] = repairOf(rollout, each) ?? [];
+    return effects.length === 0 ? undefined : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
+  });
+
+type Repair = readonly [why: string, effects: readonly Effect[]];
+
+function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined {
+  const { marks: found, phase, isUpdated } = each;
+  if (isClaimOver(found)) {
+    return ['machine-controller-manager finished the update', ['remember update', 'drop claim', 'uncordon']];
+  }
+  if (found.ready && !isReadyMarkCurrent(found)) {
+    return ['the ready mark is left over from an earlier update', [found.results.length > 0 ? 'close gate' : 'start over']];
+  }
+  if (found.reason === 'ReadyForUpdate' && (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')) {
+    return ['the node has a ready mark but no slot', ['close gate']];
+  }
+  if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))) {
+    return ['the ready mark has no timestamp', ['add ready']];
+  }
+  if (!isByPerson(each) && found.selected && mayUnselect(rollout, each)) {
+    return ['the selected label would make the machine controller drain the node', ['start over']];
+  }
+  const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(rollout, each);
+  if (isGivenUp && found.cordonOwner === rollout.policy.owner) {
+    return ['the node is still cordoned although it is not being updated', ['uncordon']];
+  }
+  if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {
+    return ['the node was uncordoned, so it must be drained again', ['start over', 'cordon']];
+  }
+  if (found.claim !== undefined && phase !== 'Succeeded' && !found.cordoned) {
+    return ['the node was uncordoned during its update', ['cordon']];
+  }
+  if (found.claim !== undefined && !found.candidate && !isUpdated) {
+    return ['the candidate label was removed while the node holds a slot', ['add candidate']];
+  }
+  return undefined;
+}
+
+/** Whether the selected label can be taken off. A machine controller finishes what it has begun; without one, the label may stay. */
+function mayUnselect({ driver: { hasMachineController = false } }: UpdateContext, { phase, marks: found }: RolloutNode): boolean {
+  if (phase === 'Selected') return hasMachineController;
+  return phase === 'Draining' && found.claim !== undefined && !(hasMachineController && isTakenUpElsewhere(found));
+}

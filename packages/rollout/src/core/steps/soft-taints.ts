@@ -1,0 +1,31 @@
+import { hasSoftTaint, hasTaintOfRollout, type TaintEffect, taintOwnerOf } from '@gardener-inplace/node-state/internal';
+import { decide, decideEach, type Decision } from '../../objects/write.js';
+import type { RolloutNode } from '../node.js';
+import { isLeftOut } from '../record/set-aside.js';
+import { markNode, type UpdateContext } from './driver.js';
+
+/** Whether the rollout is going to drain the node. A hold, a pause or a manual pool only delays that, so such nodes keep the taint. */
+const isAwaited = ({ setAside }: UpdateContext, { name, isLeaving }: RolloutNode): boolean => !isLeaving && !isLeftOut(setAside, name);
+
+/** What the patch that makes a node a candidate does about its taint. */
+export function taintOfCandidate(rollout: UpdateContext, each: RolloutNode): readonly TaintEffect[] {
+  // machine-controller-manager taints before it labels. Without an owner, its taint goes with the rollout.
+  if (each.settings.isTaintedByManager === true && hasSoftTaint(each.node)) return [];
+  return [isAwaited(rollout, each) ? 'add soft taint' : 'suspend soft taint'];
+}
+
+/**
+ * The taint comes and goes with the candidate label. These are the cases that have no such patch. A taint that someone else removed is not
+ * put back, because two programs could undo each other's writes for ever.
+ */
+export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const { name, node, phase } = each;
+    const change = (why: string, effect: TaintEffect) => decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));
+    const owner = taintOwnerOf(node);
+    if (phase === 'Idle') return owner === undefined ? undefined : change('the node no longer waits for an update', 'remove soft taint');
+    if (!isAwaited(rollout, each))
+      return hasTaintOfRollout(node, each.marks) ? change('the rollout goes on without the node', 'suspend soft taint') : undefined;
+    const isDue = phase === 'Candidate' && owner === '' && !hasSoftTaint(node);
+    return isDue ? change('new pods should avoid a node that waits for its update', 'add soft taint') : undefined;
+  });

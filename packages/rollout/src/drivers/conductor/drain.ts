@@ -1,0 +1,87 @@
+// The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes last: slot, cordon, evictions, label.
+import { marks } from '@gardener-inplace/api';
+import { type DrainNote, drainNoteOf } from '@gardener-inplace/node-state/internal';
+import { selectedPods } from '../../policy/pod-selector.js';
+import { checkDrained, drainWrites } from '../../drain/writes.js';
+import { conductedSince } from '../../node/other-programs.js';
+import { minute } from '../../objects/time.js';
+import type { Write } from '../../objects/write.js';
+import { quorumBlocker } from '../../core/gates/control-plane.js';
+import { requestGate } from '../../core/gates/gates.js';
+import { awaitedTrial, whyCalledOff } from '../../core/observe/trial.js';
+import { drainOf } from '../../core/steps/drain.js';
+import type { ConductedNode, ConductorRollout } from './driver.js';
+import type { ObservedNode } from './observe.js';
+import type { ConductorWrite, DrainingWrite } from './types.js';
+import type { ConductorView } from './view.js';
+import { nodeWrite } from './writes.js';
+
+export const cordonWrite = (seen: ObservedNode, owner: string, since: string): ConductorWrite =>
+  nodeWrite(
+    'cordon',
+    seen,
+    { annotations: { [marks.cordonOwner]: owner, [marks.drain]: JSON.stringify({ since }) } },
+    { unschedulable: true },
+  );
+
+const unmarked = { [marks.cordonOwner]: null, [marks.drain]: null };
+
+/** Takes back the conductor's cordon and its marks, unless the node has been handed over and its update is still running. */
+export function releaseWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
+  const { node, step, isCandidate, marks: found } = seen;
+  if (step !== undefined && conductedSince(node) === undefined) return [];
+  if (found.cordonOwner !== owner) return [];
+  const { since = '', handedOver } = drainNoteOf(node);
+  // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's. Our earlier controllers do not.
+  const wasUncordoned = handedOver
+    ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate
+    : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
+  const isOurs = found.cordoned && !wasUncordoned;
+  const annotations = isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null };
+  return [isOurs ? nodeWrite('give-back', seen, { annotations }, { unschedulable: null }) : nodeWrite('note', seen, { annotations })];
+}
+
+/** The next writes for a node of the pool that does not start with this plan. */
+export function drainStep(view: ConductorView, rollout: ConductorRollout, each: ConductedNode): readonly DrainingWrite[] {
+  const { name, node, marks: found } = each;
+  const [{ now, cluster, disruptions }, since] = [rollout, conductedSince(node)];
+  if (found.cordonOwner === undefined && !each.isCandidate && node.metadata?.annotations?.[marks.drainRefused] !== undefined)
+    return [nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } })];
+  // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
+  const isUnwanted = since === undefined || requestGate(node, rollout) !== undefined || view.started.get(name)?.isSuperseded === true;
+  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined) return releaseWrites(each, view.owner);
+
+  const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(rollout, each)!;
+  if (cluster.evictions === undefined) {
+    // A conductor that may evict could be at work. If a pod is protected, only the end of that drain shows that none is.
+    const isProtected = stuck.some(({ eviction }) => eviction) || (refusal !== undefined && refusal.outcome !== 'forbidden');
+    const end = isProtected ? Date.parse(drainNoteOf(node).at ?? since) + rollout.policy.drainTimeoutMilliseconds : Date.parse(since);
+    return Date.parse(now) < end + minute ? [] : releaseWrites(each, view.owner);
+  }
+  if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
+  if (setback !== undefined) {
+    const { message, obstacle } = setback;
+    const annotations = {
+      ...unmarked,
+      [marks.drainRefused]: `${now} ${message}`,
+      ...(obstacle && { [marks.drain]: JSON.stringify({ obstacle }) }),
+    };
+    return [nodeWrite('give-back', each, { annotations }, { unschedulable: null })];
+  }
+  const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
+  // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
+  const isForced = !isGuarded && plan.end.length + plan.remove.length > 0;
+  if (
+    !(plan.isDrained ? awaitedTrial(rollout, each) === undefined : isForced) ||
+    each.isBeingRemoved ||
+    quorumBlocker(rollout, each) !== undefined
+  ) {
+    const { writes } = drainWrites({ ...plan, end: [], remove: [] }, now);
+    return [...having('note', before), ...having('drain', writes), ...having('note', after)];
+  }
+  const note: DrainNote = { handedOver: { reasonSince: found.reasonSince, lastUpdate: found.lastUpdate } };
+  const [pods, { podSelector }] = [rollout.podsOn(name), disruptions.facts];
+  const check = checkDrained(name, since, selectedPods(pods, podSelector).length < pods.length ? podSelector : undefined);
+  const annotations = { [marks.drain]: JSON.stringify(note), [marks.drainRefused]: null };
+  return [...having('drain', isForced ? [] : check), nodeWrite('select', each, { labels: { [marks.selected]: 'true' }, annotations })];
+}

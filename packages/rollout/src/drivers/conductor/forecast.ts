@@ -1,0 +1,45 @@
+import { type Input, requireTimestamp } from '@gardener-inplace/api';
+import { isReady } from '../../objects/helpers.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { recovered, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
+import { lastingObstacle, lastingStop } from '../../core/forecast/input.js';
+import { simulate } from '../../core/forecast/simulate.js';
+import type { RolloutForecast } from '../../core/forecast/types.js';
+import { startInput } from '../../core/gates/candidates.js';
+import { asConducted, rolloutOfConductor } from './driver.js';
+import type { ConductorSnapshot } from './types.js';
+import { viewConductor } from './view.js';
+
+/**
+ * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have finished,
+ * unless `assumptions.minutesPerNode` is given. Prefer `forecastPool`, which calls this for pools with a conductor.
+ *
+ * @example forecastConductor(snapshot, { maxUnavailable: 2 }, { now: new Date() }).endsAt
+ */
+export function forecastConductor(
+  snapshot: ConductorSnapshot,
+  policy: PoolPolicy,
+  assumptions: Omit<Input<RolloutAssumptions>, 'now'> & { readonly now: string | Date },
+): RolloutForecast {
+  const now = requireTimestamp(assumptions?.now, 'forecastConductor: now');
+  const view = viewConductor('forecastConductor', snapshot, policy, now);
+  const started = new Map([...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]));
+  const rollout = rolloutOfConductor({ ...view, started }, snapshot, policy, now);
+  const nodes = rollout.nodes.map((each) => {
+    const obstacle = each.state === 'waiting' ? lastingObstacle(rollout, each) : undefined;
+    const isDown = each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
+    return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };
+  });
+  const { pods, maxUnavailable } = view;
+  const stop = lastingStop(rollout);
+  const input = {
+    ...startInput(rollout),
+    nodes,
+    pods,
+    budgets: view.budgets.map(recovered),
+    drains: rollout.disruptions.facts,
+    maxUnavailable,
+    stop,
+  };
+  return simulate('forecastConductor', input, { ...assumptions, now });
+}

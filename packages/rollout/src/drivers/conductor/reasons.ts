@@ -1,0 +1,193 @@
+import { marks, type Pod } from '@gardener-inplace/api';
+import { durationText } from '@gardener-inplace/api/helpers';
+import { drainFacts, risksOf } from '../../drain/check.js';
+import { podsToDrain } from '../../drain/pods.js';
+import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
+import { conductedSince, isUpdatedByGardenlet, readyMarkSince } from '../../node/other-programs.js';
+import { holdBlocker } from '../../node/hold.js';
+import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
+import { startingTaint } from '../../node/taints.js';
+import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { lazy, podName } from '../../objects/helpers.js';
+import { reasons, refusedWrites } from '../../objects/reasons.js';
+import { isAboutHealth } from '../../core/gates/policy.js';
+import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
+import { deadlineOf, drainReason, updateReason, waitReason } from '../../core/status/reasons.js';
+import { judgePool } from '../../core/status/status.js';
+import { type Line, lineOf, lostLines, unwritableNodes } from '../../core/status/wait.js';
+import type { ConductorRollout } from './driver.js';
+import type { NodePool } from './node-pools.js';
+import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js';
+
+export interface ReasonContext {
+  readonly facts: () => DrainFacts;
+  /** What the conductor's own drain of a node waits for. */
+  readonly drainReasonOf: (node: string) => Blocker;
+  /** Why the policy or the limit lets no node start. */
+  readonly blocker: ConductorPlan['blocker'];
+  /** How a conductor sees each node. */
+  readonly conducted: ReadonlyMap<string, ConductorNode>;
+  /** Updated nodes that `blocker` is about, once no node is waiting that could show it. */
+  readonly unproven: ReadonlySet<string>;
+  readonly unwritable: ConductorSnapshot['unwritable'];
+  readonly setAside: SetAsideNodes;
+  readonly updateTimeoutMilliseconds: number;
+  readonly isRolling: boolean;
+  readonly now: string;
+}
+
+export const hasVerdict = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
+  blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
+
+/** What a node is waiting for, as far as the nodes show it. */
+export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
+  if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
+  const conducted = context.conducted.get(member.name);
+  const judged = hasVerdict(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
+  const recorded =
+    setAsideBlocker(context.setAside, member.name) ??
+    judged ??
+    (member.isFailed ? undefined : refusedWrites(context.unwritable, member.name));
+  if (recorded !== undefined) return recorded;
+  const found = reasonByPhase(member, context);
+  const isOverdue = !member.isFailed && conducted?.state === 'failed';
+  return isOverdue
+    ? blocked('OVERDUE', `past the conductor's deadline: ${found.cause}`, { help: found.help, action: found.action })
+    : found;
+}
+
+function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
+  switch (member.phase) {
+    case 'Idle':
+      return idleReason(member, context);
+    case 'Candidate':
+      return candidateReason(member, context);
+    case 'Selected':
+      return blocked('SLOT', 'selected, and the drain starts next', { help: "if it does not, check the Shoot's status" });
+    case 'Draining':
+      return conductedSince(member.node) === undefined ? drainingReason(member, context) : context.drainReasonOf(member.name);
+    case 'Ready':
+    case 'Updating':
+    case 'Failed':
+      return isTimedOut(member, context)
+        ? timeoutReason(member, context)
+        : updateReason(member, context.updateTimeoutMilliseconds, context.now);
+    case 'Succeeded':
+      return member.isReady ? reasons.move : reasons.notReady;
+  }
+}
+
+/** Gardener records a timeout on the Machine only, so the policy's timeout stands in for that of the pool. */
+export const isTimedOut = (
+  { name, phase, marks: found }: PoolNode,
+  { conducted, updateTimeoutMilliseconds, now }: ReasonContext,
+): boolean =>
+  (phase === 'Ready' || phase === 'Updating') &&
+  (conducted.get(name)?.state === 'failed' || Date.parse(now) - Date.parse(readyMarkSince(found) ?? now) > updateTimeoutMilliseconds);
+
+const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: ReasonContext): Blocker =>
+  blocked(
+    'AGENT',
+    `no result from the node agent in time (assuming ${durationText(updateTimeoutMilliseconds)})`,
+    advice({ type: 'retry', node: name, intro: 'check its log, then wait or' }),
+  );
+
+/** machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling updates too. */
+export const isOutdated = ({ node }: PoolNode): boolean => node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;
+
+function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext): Blocker {
+  const { name, node, away, updatedAt } = member;
+  if (member.hasStraySelection)
+    return blocked(
+      'SELECTED_WITHOUT_CANDIDATE',
+      'selected with no update pending, so the next rollout drains it at once',
+      advice({ type: 'deselect', node: name }),
+    );
+  if (away === 'not-ready') return blocked('NOT_READY', 'not Ready, so it counts as unavailable');
+  if (away === 'cordoned')
+    return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', { help: 'uncordon it when it can take pods' });
+  if (away === 'starting')
+    return blocked('NODE_TAINTED', `the taint ${startingTaint(node)} keeps pods off`, {
+      help: "if it stays, check the node's DaemonSet pods",
+    });
+  const hold = holdBlocker(node, now);
+  if (hold !== undefined) return hold;
+  const risk = isRolling ? undefined : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
+  if (risk !== undefined) return riskReason(risk, 'the next update may stall because ');
+  if (isOutdated(member))
+    return blocked('START', 'outdated', { help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates' });
+  return updatedAt === undefined ? blocked('IDLE', 'no in-place update is pending') : blocked('DONE', 'updated');
+}
+
+const riskReason = ({ kind, pod, detail, help }: DrainRisk, lead = ''): Blocker =>
+  blockerOf({ code: kind, cause: `${lead}pod ${pod} ${detail}`, help });
+
+function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: ReasonContext): Blocker {
+  const found = holdBlocker(node, now) ?? conducted.get(name)?.blocker ?? blocker;
+  return found === undefined
+    ? blocked('SELECTION', 'waiting to be selected', advice({ type: 'select', intro: 'in a manual pool,' }))
+    : waitReason(found);
+}
+
+/** Nodes do not show the pool's drain timeout, so the end is known only if the policy states one. */
+function drainingReason({ pods, marks: found }: PoolNode, { facts, now }: ReasonContext): Blocker {
+  if (found.reason === 'DrainSuccessful') return reasons.drained;
+  const since = found.claim?.since ?? found.reasonSince;
+  const until = deadlineOf(since, facts().drainTimeoutMilliseconds ?? NaN, now);
+  return { ...leavingReason(podsToDrain(pods, since), facts()), ...(until !== undefined && { until }) };
+}
+
+function leavingReason(leaving: readonly Pod[], facts: DrainFacts): Blocker {
+  const risks = risksOf(leaving, facts);
+  const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks.find(({ effect }) => effect === 'delays');
+  if (risk !== undefined) return riskReason(risk);
+  const [first] = leaving;
+  if (first === undefined) return blocked('DRAIN', 'being drained');
+  const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';
+  return blocked('PODS_LEAVING', `waiting for pod ${podName(first)}${others} to leave`, { help: 'no action needed' });
+}
+
+export function reasonContext(
+  rollout: ConductorRollout,
+  nodes: readonly ConductorNode[],
+  blocker: ConductorPlan['blocker'],
+): ReasonContext {
+  const { cluster, policy, setAside, now } = rollout;
+  const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = policy;
+  const isDone = nodes.every(({ state }) => state === 'done');
+  const ill = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
+  return {
+    facts: lazy(() => drainFacts(cluster as NodePool['cluster'], { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) })),
+    drainReasonOf: (node) =>
+      drainReason(
+        rollout,
+        rollout.nodes.find(({ name }) => name === node)!,
+      ),
+    blocker,
+    conducted: new Map(nodes.map((node) => [node.name, node])),
+    unproven: new Set(isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...ill] : []),
+    unwritable: unwritableNodes(rollout),
+    setAside,
+    updateTimeoutMilliseconds,
+    isRolling: !isDone || blocker !== undefined,
+    now,
+  };
+}
+
+/** @param starting the nodes that get their slot with this plan */
+export function judgeConducted(
+  rollout: ConductorRollout,
+  nodes: readonly ConductorNode[],
+  blocker: ConductorPlan['blocker'],
+  starting?: readonly string[],
+) {
+  const context = reasonContext(rollout, nodes, blocker);
+  const members = rollout.nodes.map((each): Line => {
+    const line = lineOf(each, () => reasonOf(poolNodeOf(each.node, rollout.podsOn(each.name)), context));
+    // An update from before the pool was changed again is still one.
+    return each.state === 'waiting' && each.step !== undefined ? { ...line, state: 'updating' } : line;
+  });
+  const starts = rollout.starts();
+  const stop = blocker?.code === 'NODES_FAILED' ? reasons.nothingToSelect : blocker;
+  return judgePool(rollout, { lines: [...members, ...lostLines(starts, members)], stop, starts, starting });
+}

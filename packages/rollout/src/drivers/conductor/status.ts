@@ -1,0 +1,139 @@
+import { agentProblemsOf } from '../../node/agent-problems.js';
+import { blocked, hasTrait, needsPerson, retryAdvice, withFacts } from '../../objects/blocker.js';
+import { byName, listed } from '../../objects/helpers.js';
+import { nodeBlocker } from '../../core/gates/candidates.js';
+import { closedNames } from '../../core/gates/closing.js';
+import { limitUsedUp } from '../../core/gates/limit.js';
+import { isAboutHealth } from '../../core/gates/policy.js';
+import { verdictBlocker } from '../../core/observe/tracks.js';
+import { evidenceOf, quoted } from '../../core/status/evidence.js';
+import { drainOf } from '../../core/steps/drain.js';
+import { asConducted, type ConductorRollout } from './driver.js';
+import { isWaiting, type ObservedNode } from './observe.js';
+import { failureOf } from './slots.js';
+import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
+import { type ConductorView, takesSlot } from './view.js';
+
+/** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
+export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): readonly ConductorNode[] {
+  const [gate, { now }] = [rollout.starts(), rollout];
+  const nodes = new Map(
+    rollout.nodes.map((each) => {
+      const obstacle = isWaiting(each) ? nodeBlocker(rollout, each) : undefined;
+      const status = nodeStatus(view, each, firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)));
+      const stuck = drainOf(rollout, each)?.stuck[0];
+      return [each.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
+    }),
+  );
+  for (const [name, { code, cause, isFailed }] of gate.verdicts) {
+    const state = isFailed ? 'failed' : code === 'NODE_WORSE' ? 'returning' : 'updating';
+    nodes.set(name, {
+      name,
+      zone: nodes.get(name)?.zone,
+      state,
+      isAway: true,
+      detail: `it ${cause}`,
+      blocker: verdictBlocker(name, gate.verdicts.get(name)!),
+    });
+  }
+  for (const name of closedNames(gate.progress, now)) nodes.set(name, { ...nodes.get(name)!, isAway: true });
+  for (const name of gate.start)
+    nodes.set(name, {
+      name,
+      zone: nodes.get(name)?.zone,
+      state: rollout.disruptions.facts.canGiveBack ? 'draining' : 'selected',
+      isAway: true,
+    });
+  return [...nodes.values()].sort(byName);
+}
+
+/** Adds what is wrong with each node that is away. The pods of a budget change too often for a plan; `explainNodePool` lists them. */
+export function withEvidence(view: ConductorView, nodes: readonly ConductorNode[]): readonly ConductorNode[] {
+  const { about } = evidenceOf({ nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes] });
+  return nodes.map((each) => {
+    const { name, state, isAway, detail, blocker } = each;
+    const node = isAway ? view.byName.get(name)?.node : undefined;
+    if (node === undefined) return each;
+    // The message of a failure is the agent's own.
+    const problems = state === 'failed' ? [] : agentProblemsOf(node).slice(0, 1);
+    const facts = [...about({ node }), ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`)];
+    if (facts.length === 0) return each;
+    return { ...each, detail: [detail ?? [], facts].flat().join('; '), ...(blocker && { blocker: withFacts(blocker, facts) }) };
+  });
+}
+
+/** A pod's mark expires and a window opens, which does not help a node that is blocked for another reason too. */
+const firstCause = (skipped: BlockerOfConductor | undefined, obstacle: BlockerOfConductor | undefined): BlockerOfConductor | undefined =>
+  skipped?.code === 'HELD_BY_POD' || skipped?.code === 'WINDOW_CLOSED' ? (obstacle ?? skipped) : (skipped ?? obstacle);
+
+function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfConductor | undefined): ConductorNode {
+  const { name, zone, step, isCandidate, outOfService } = seen;
+  const slot = view.started.get(name);
+  const base = { name, zone, isAway: takesSlot(view, seen) };
+  if (blocker?.code === 'SET_ASIDE') return { ...base, state: 'waiting', blocker };
+  const failure = failureOf(slot, seen);
+  if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
+  if (step !== undefined) return { ...base, state: step };
+  if (slot !== undefined) return { ...base, state: isCandidate ? 'selected' : 'returning', detail: outOfService };
+  return isCandidate ? { ...base, state: 'waiting', detail: outOfService, blocker } : { ...base, state: 'done', detail: outOfService };
+}
+
+/** Whether the conductor can go on, and why it starts no node. Unlike the pool's status, that does not change with time alone. */
+export function courseOf({ maxUnavailable }: ConductorView, rollout: ConductorRollout, nodes: readonly ConductorNode[]) {
+  const found = rollout.halt();
+  // The conductor has always named the limit, and the failures that stop it, in its own words.
+  const halt = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(found?.code ?? '')
+    ? undefined
+    : (found as BlockerOfConductor | undefined);
+  if (halt !== undefined && needsPerson(halt)) return { state: 'stopped', blocker: halt, isHalted: true } as const;
+  const { blocker } = rollout.starts();
+  return { ...sumUp(nodes, maxUnavailable, blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker)), isHalted: false };
+}
+
+function sumUp(
+  nodes: readonly ConductorNode[],
+  limit: number,
+  byPolicy: BlockerOfConductor | undefined,
+): Pick<ConductorPlan, 'state' | 'blocker'> {
+  const open = nodes.filter(({ state }) => state !== 'done');
+  if (open.length === 0) return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
+  const waiting = open.filter(({ state }) => state === 'waiting');
+  const failed = open.filter(({ state }) => state === 'failed');
+  const blocker = byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
+  if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
+  // A conductor that ended now would leave a call unmade.
+  if (hasTrait(byPolicy, 'call')) return { state: 'waiting', blocker };
+
+  const areAllHeld = waiting.every((node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE');
+  if (areAllHeld && failed.length === 0)
+    return isAboutHealth(byPolicy) ? { state: 'waiting', blocker } : { state: 'held', blocker: skipped(waiting) };
+  if (blocker !== undefined && needsPerson(blocker)) return { state: 'stopped', blocker };
+  if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
+  const judged = failed.every((node) => node.blocker !== undefined) ? failed[0]?.blocker : undefined;
+  return {
+    state: 'stopped',
+    blocker: judged ?? blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, { action: retryAdvice().action }),
+  };
+}
+
+function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfConductor | undefined {
+  // Under a limit of 0, no node is to blame.
+  const away = nodes.filter(({ isAway }) => isAway && limit > 0);
+  if (away.length < limit) return undefined;
+  const isDown = ({ state, detail }: ConductorNode): boolean => (state === 'waiting' || state === 'done') && detail !== undefined;
+  // A retry does not help a node that is lost or worse than before.
+  const holders = away
+    .filter((node) => !isDown(node))
+    .map(({ name, state, detail = state, blocker }) => ({ name, detail, needsRetry: state === 'failed' && blocker === undefined }));
+  return limitUsedUp(limit, holders, away.filter(isDown).map(withCause));
+}
+
+function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {
+  if (waiting.some(({ blocker }) => blocker === undefined)) return undefined;
+  const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
+  return causes.length === 0 ? undefined : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`);
+}
+
+const withCause = ({ name, state, detail, blocker }: ConductorNode): string => `${name} (${detail ?? blocker?.detail ?? state})`;
+
+const describe = (nodes: readonly ConductorNode[]): string => listed(nodes.map(withCause), 3);

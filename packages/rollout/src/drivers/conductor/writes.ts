@@ -1,0 +1,81 @@
+import { marks, type ObjectMeta, resources } from '@gardener-inplace/api';
+import { stagingOf } from '@gardener-inplace/node-state/internal';
+import { requestText } from '../../node/staging-requests.js';
+import type { Starts } from '../../core/outcome.js';
+import type { ObservedNode } from './observe.js';
+import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } from './record.js';
+import type { ConductorWrite } from './types.js';
+
+/** Without a version a patch would apply unconditionally. No stored object has version 1, so it fails instead. */
+const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({ resourceVersion: resourceVersion || '1' });
+
+/** Stores the record. Of two conductors that read the same Lease, or none, only one succeeds. */
+export function recordWrite(pool: string, lease: ObjectMeta | undefined, record: ConductorRecord): ConductorWrite {
+  return leaseWrite(pool, lease, { [recordAnnotation]: formatRecord(record) });
+}
+
+export function leaseWrite(pool: string, lease: ObjectMeta | undefined, annotations: Readonly<Record<string, string>>): ConductorWrite {
+  const object = conductorLease(pool);
+  const address = { purpose: 'record', store: 'target', resource: resources.leases, object } as const;
+  if (lease !== undefined) return { ...address, verb: 'patch', type: 'merge', body: { metadata: { ...precondition(lease), annotations } } };
+  return {
+    ...address,
+    verb: 'create',
+    body: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { ...object, annotations } },
+  };
+}
+
+/** Marks the autoscaler's annotation as the conductor's, and holds the value that it replaced. */
+const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
+
+/**
+ * Keeps the cluster autoscaler away from a canary, which is empty and so the first node that it would remove, or lets it back. While
+ * the pool's controller has set the annotation too, it is that controller's to remove.
+ */
+export function autoscalerWrite({ name, node }: ObservedNode, isSoaking: boolean): readonly ConductorWrite[] {
+  const { autoscalerScaleDownDisabled: key, autoscalerScaleDownDisabledByUs: byController, autoscalerPrevious } = marks;
+  const found = node.metadata?.annotations ?? {};
+  const replaced = found[protectionAnnotation];
+  if (isSoaking ? found[key] === 'true' : replaced === undefined) return [];
+  const annotations = isSoaking
+    ? { [key]: 'true', [protectionAnnotation]: replaced ?? found[key] ?? '' }
+    : { [found[byController] === undefined ? key : autoscalerPrevious]: replaced || null, [protectionAnnotation]: null };
+  return [nodeWrite('autoscaler', { name, node }, { annotations })];
+}
+
+/** Asks the next nodes to stage their update, and removes our requests that are left over. A node gets one write per plan. */
+export function stagingWrites(
+  nodes: readonly ObservedNode[],
+  { toStage = [] }: Starts,
+  earlier: readonly Pick<ConductorWrite, 'object'>[],
+  owner: string,
+  now: string,
+): readonly ConductorWrite[] {
+  return nodes.flatMap((seen) => {
+    const { report, request } = stagingOf(seen.node);
+    const isLeftOver = request?.owner === owner && (report === undefined || !seen.isCandidate);
+    if (!(isLeftOver || toStage.includes(seen.name)) || earlier.some(({ object }) => object.name === seen.name)) return [];
+    return nodeWrite('stage', seen, {
+      annotations: { [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now) },
+    });
+  });
+}
+
+/** Sets or removes the label. The patch fails if the node has changed at all: if it was held, say, or is no longer a candidate. */
+export const labelWrite = (purpose: 'select' | 'remove-stray-selection', seen: ObservedNode): ConductorWrite =>
+  nodeWrite(purpose, seen, { labels: { [marks.selected]: purpose === 'select' ? 'true' : null } });
+
+export const nodeWrite = (
+  purpose: ConductorWrite['purpose'],
+  { name, node }: Pick<ObservedNode, 'name' | 'node'>,
+  metadata: object,
+  spec?: object,
+): ConductorWrite => ({
+  purpose,
+  store: 'target',
+  resource: resources.nodes,
+  object: { name },
+  verb: 'patch',
+  type: 'merge',
+  body: { metadata: { ...precondition(node.metadata), ...metadata }, ...(spec && { spec }) },
+});

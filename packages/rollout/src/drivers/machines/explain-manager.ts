@@ -1,0 +1,92 @@
+import { marks } from '@gardener-inplace/api';
+import { holdBlocker } from '../../node/hold.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { countOf, nameOf } from '../../objects/helpers.js';
+import { reasons } from '../../objects/reasons.js';
+import type { SelectionStop } from '../../core/gates/gates.js';
+import { budgetReason, doneReason, untilDrained, updateReasonIn } from '../../core/status/reasons.js';
+import type { StepContext } from './context.js';
+import { atLeastOne, limitsOf } from './fenceposts.js';
+import { type DeploymentView, type Member, nodeNameOf, type PoolView } from './view.js';
+
+const isSelected = ({ node }: Member): boolean => node?.metadata?.labels?.[marks.selected] !== undefined;
+const isRunning = ({ machinePhase }: Member): boolean => machinePhase === 'Running' || machinePhase === 'Available';
+
+/**
+ * How many nodes of a deployment machine-controller-manager selects next. It subtracts a node that is away twice, as one that is selected
+ * and as one that is not available, so that one failure may end a rollout.
+ *
+ * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace, selectNumOfMachineForUpdate)
+ */
+function numberManagerSelects({ object: deployment, replicas, newSet, oldSets, members, isAuto }: DeploymentView): number {
+  const limits = limitsOf(deployment);
+  if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) return 0;
+  const old = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
+  const updated = newSet.spec.replicas ?? 0;
+  const least = replicas - Math.min(atLeastOne(limits), replicas);
+  const inOldSets = members.filter(({ isUpdated }) => !isUpdated);
+  const selected = countOf(inOldSets, isSelected);
+  const down = Math.max(0, updated - countOf(members, (member) => member.isUpdated && isRunning(member)));
+  if (old === 0 || updated === replicas || selected + updated >= replicas || old + updated - least - down - selected <= 0) return 0;
+  const spare = countOf(members, isRunning) - selected - least;
+  const waiting = countOf(inOldSets, (member) => member.phase === 'Candidate');
+  return Math.max(0, Math.min(spare, replicas - updated, waiting));
+}
+
+/** Why machine-controller-manager selects no node right now. Undefined if it does. */
+export function managerStop(view: PoolView): SelectionStop | undefined {
+  if (view.isUnclear) return 'UNREADABLE';
+  if (view.isPaused) return 'PAUSED';
+  if (!view.isAuto) return 'MANUAL';
+  if (view.deployments.some((deployment) => numberManagerSelects(deployment) > 0)) return undefined;
+  return view.members.some(({ phase }) => phase === 'Candidate') ? 'NO_FREE_SLOT' : 'NOTHING_TO_SELECT';
+}
+
+export const whyNoNode = (member: Member): Blocker =>
+  blocked(
+    'NODE_MISSING',
+    nodeNameOf(member) === '' ? 'the machine has no node yet' : `the Node object ${nodeNameOf(member)} was not found`,
+  );
+
+/** What a node waits for under machine-controller-manager. */
+export function managerReason(member: Member, context: StepContext): Blocker {
+  const each = context.nodeOf(member);
+  if (each === undefined) return whyNoNode(member);
+  const { name, node, phase, isUpdated } = each;
+  const { isAuto } = member.deployment;
+  if (each.isGoing) return reasons.deleted;
+  const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
+  const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
+  if (hold !== undefined)
+    return isAuto ? blocked('HOLD_IGNORED', 'held, but machine-controller-manager ignores holds in automatic pools') : hold;
+  const stall = isWaiting || phase === 'Draining' ? budgetReason(context, name) : undefined;
+  if (stall !== undefined) return stall;
+  switch (phase) {
+    case 'Idle':
+      if (isUpdated) return doneReason(context, each);
+      return each.isPaused ? reasons.paused : blocked('START', 'machine-controller-manager makes it a candidate next');
+    case 'Candidate':
+      if (!isAuto) return reasons.manual;
+      return numberManagerSelects(member.deployment) > 0
+        ? blocked('SLOT', 'machine-controller-manager may select it next')
+        : blocked('NO_FREE_SLOT', whoIsInTheWay(member.deployment));
+    case 'Selected':
+      return blocked('SLOT', 'the machine controller drains it next');
+    case 'Draining':
+      return untilDrained(context, each, reasons.machineController);
+    case 'Ready':
+    case 'Updating':
+    case 'Failed':
+      return updateReasonIn(context, each);
+    case 'Succeeded':
+      return blocked('MOVE', 'machine-controller-manager moves its machine next');
+  }
+}
+
+function whoIsInTheWay({ members }: DeploymentView): string {
+  const away = members.filter((member) => isSelected(member) || !isRunning(member));
+  const named = away.map((member) => `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`);
+  return away.length === 0
+    ? 'machine-controller-manager selects no more nodes now'
+    : `machine-controller-manager selects no more nodes while these are away: ${named.slice(0, 5).join(', ')}`;
+}

@@ -1,0 +1,154 @@
+import { requireTimestamp } from '@gardener-inplace/api';
+import type { Leader } from '@gardener-inplace/node-state';
+import { type Blocker, withFacts } from '../../objects/blocker.js';
+import { countOf, nameOf } from '../../objects/helpers.js';
+import type { Unreadable } from '../../objects/read.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import type { CheckResult } from '../../core/gates/calls/types.js';
+import type { SelectionStop } from '../../core/gates/gates.js';
+import { verdictBlocker } from '../../core/observe/tracks.js';
+import { type Evidence, evidenceOf, quoted } from '../../core/status/evidence.js';
+import { notesOn, selectionStop } from '../../core/status/explain.js';
+import { absentNodeReport, budgetWith, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../core/status/report.js';
+import type { PoolStatus } from '../../core/status/status.js';
+import { agreed, poolVersions, type PoolVersions } from '../../core/status/versions.js';
+import type { Starts } from '../../core/outcome.js';
+import type { Budget } from '../../core/types.js';
+import type { StepContext } from './context.js';
+import { contextOf } from './driver.js';
+import { managerStop } from './explain-manager.js';
+import { decisionsOf } from './plan.js';
+import type { SnapshotInput } from './snapshot.js';
+import { judgeMachines } from './status.js';
+import { templateVersionOf } from './template.js';
+import { type Member, nodeNameOf, type PoolView } from './view.js';
+import { warningsOf } from './warnings.js';
+
+/** The state of a pool, with a reason for everything that waits. */
+export interface PoolReport {
+  /** How many nodes may be away, and how many are. */
+  readonly budget: Budget;
+  /** Number of nodes that are on the desired template and hold no slot any more. */
+  readonly updated: number;
+  /** Number of nodes that count as failed, without those that were set aside. */
+  readonly failed: number;
+  /** Every machine exists, is updated and back in service, and the policy's health checks have passed. */
+  readonly isComplete: boolean;
+  /** Where the pool stands, and whether it needs a person. */
+  readonly poolStatus: PoolStatus;
+  /** From which versions to which the pool is updated. Absent if none is known. */
+  readonly versions?: PoolVersions;
+  /** Why no more nodes are selected; undefined while selection continues. */
+  readonly selection: SelectionStop | undefined;
+  /** The last results of the policy's checks, as the record holds them. Absent if it has none. */
+  readonly checks?: readonly CheckResult[];
+  /** Settings and states that need attention. */
+  readonly warnings: readonly PoolWarning[];
+  /** One entry for each machine and each lost node, sorted by node name. */
+  readonly nodes: readonly NodeReport[];
+  /** What the controller does next, in words. */
+  readonly next: readonly string[];
+  /** Malformed fields, which were ignored. One in a MachineDeployment stops the pool; see `selection`. */
+  readonly unreadable: readonly Unreadable[];
+  /** Which controller manages the pool; undefined if unknown. */
+  readonly leader: Leader | undefined;
+}
+
+/**
+ * Explains the state of a pool and each of its nodes, using the same logic as `planPool`. Use it whenever the Machines can be read;
+ * otherwise use `explainNodePool`.
+ *
+ * @example explain(snapshot, {}, now).nodes.filter(({ phase }) => phase === 'Draining')
+ */
+export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolReport {
+  const now = requireTimestamp(time, 'explain: now');
+  const context = contextOf(pool, policy, now);
+  const { view } = context;
+  const isManaged = view.snapshot.leader === 'machine-controller-manager';
+  const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
+  const verdicts: Starts['verdicts'] = starts?.verdicts ?? new Map();
+  // The machine of a node that is gone for good may stay.
+  const isOver = ({ node, isUpdated, phase }: Member): boolean => node === undefined || (isUpdated && phase === 'Idle');
+  const shown = view.members.map(nodeNameOf);
+  const stop = isManaged ? undefined : selectionStop(context);
+  const evidence = evidenceOf(context.cluster);
+  const { status, reasonOf } = judgeMachines(context);
+  const poolStatus = status();
+  return {
+    budget: budgetWith(verdicts, context),
+    updated: countOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member))),
+    failed: poolStatus.counts.failed,
+    isComplete: poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
+    poolStatus,
+    ...versionsIn(view),
+    ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
+    selection: isManaged ? managerStop(view) : selectionOf(stop?.code),
+    warnings: [
+      ...warningsOf(context),
+      ...((isManaged ? undefined : context.starts().warnings) ?? []),
+      ...setAsideWarnings(context.setAside, shown),
+    ],
+    nodes: [
+      ...view.members.map((member) => memberReport(member, context, evidence, reasonOf(member), verdicts.has(nodeNameOf(member)))),
+      ...[...verdicts]
+        .filter(([name]) => !shown.includes(name))
+        .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict))),
+    ].sort((a, b) => (a.node === b.node ? 0 : a.node < b.node ? -1 : 1)),
+    next: decisionsOf(context).map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
+    unreadable: view.unreadable,
+    leader: view.snapshot.leader,
+  };
+}
+
+/**
+ * The `poolStatus` of `explain` alone, which costs less. Use it in a controller, for metrics and Events.
+ *
+ * @example statusOfPool(snapshot, policy, now).needsPerson?.detail
+ */
+export const statusOfPool = (pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolStatus =>
+  judgeMachines(contextOf(pool, policy, requireTimestamp(time, 'statusOfPool: now'))).status();
+
+const selectionOf = (code: string | undefined) => (code === 'RECORD_UNREADABLE' ? 'UNREADABLE' : code) as SelectionStop | undefined;
+
+function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolReport, 'versions'> {
+  return poolVersions(
+    members.flatMap(({ node, phase, isUpdated }) => (node === undefined || isUpdated ? [] : { node, phase })),
+    members.flatMap(({ node, isUpdated, holdsSlot }) => (node !== undefined && isUpdated && !holdsSlot ? node : [])),
+    snapshot.expected?.kubeletVersion ?? agreed(deployments.map(({ object }) => templateVersionOf(object))),
+  );
+}
+
+function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, hasVerdict: boolean): NodeReport {
+  const { machine, phase } = member;
+  const each = context.nodeOf(member);
+  // A missing node may be there under another name.
+  const absent = { metadata: { name: nodeNameOf(member) }, spec: { providerID: machine.spec.providerID ?? '' } };
+  const blocker = withFacts(reason, [...lastOperation(member, reason), ...(each === undefined ? evidence.about({ node: absent }) : [])]);
+  const facts = { machine: nameOf(machine), phase, isUpdated: member.isUpdated && !hasVerdict, blocker };
+  if (each === undefined)
+    return { ...absentNodeReport('', blocker), ...facts, ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }) };
+  const {
+    name,
+    node,
+    settings: { problemConditions },
+  } = each;
+  const { leader } = context.view.snapshot;
+  return nodeReport(
+    node,
+    {
+      ...facts,
+      notes: notesOn(context, each, leader === 'machine-controller-manager'),
+      pods: context.podsOn(name),
+      problemConditions,
+      leader,
+    },
+    evidence,
+  );
+}
+
+/** The machine controller notes on the Machine why it cannot create, drain or delete it. */
+function lastOperation({ machine }: Member, { code }: Blocker): readonly string[] {
+  const { state, description } = machine.status?.lastOperation ?? {};
+  const isAboutMachine = code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';
+  return isAboutMachine && description && state !== 'Successful' ? [`its Machine reports: ${quoted(description)}`] : [];
+}

@@ -1,0 +1,132 @@
+import { requireTimestamp } from '@gardener-inplace/api';
+import type { DrainPlan } from '../../drain/plan.js';
+import type { Decision } from '../../objects/write.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import { compatible, requeueDelay } from '../../core/create.js';
+import type { Call } from '../../core/gates/calls/types.js';
+import { planCandidates } from '../../core/steps/candidates.js';
+import { planOpenings } from '../../core/steps/closing.js';
+import { drainOf } from '../../core/steps/drain.js';
+import { planReleases } from '../../core/steps/release.js';
+import { planRepairs } from '../../core/steps/repair.js';
+import { planSoftTaints } from '../../core/steps/soft-taints.js';
+import { planStaging } from '../../core/steps/staging.js';
+import { planGivenUp, planUpdates } from '../../core/steps/update.js';
+import type { StepContext } from './context.js';
+import { contextOf } from './driver.js';
+import { planPreservation } from './preservation.js';
+import type { SnapshotInput } from './snapshot.js';
+import { planConfiguration } from './steps/configure.js';
+import { planDeletion, planFinalizers } from './steps/deletion.js';
+import { planHealth } from './steps/health.js';
+import { planMachinePhases } from './steps/machine-phase.js';
+import { planMachines } from './steps/machines.js';
+import { planMoves } from './steps/move.js';
+import { planOrphanedNodes } from './steps/orphaned-nodes.js';
+import { planRollbacks } from './steps/rollback.js';
+import { planSelection } from './steps/select.js';
+import { planSets, planSizes } from './steps/sets.js';
+import { planStatus } from './steps/status.js';
+import { planAdoption, planUnfreezing } from './steps/take-over.js';
+import { viewPool } from './view.js';
+
+type Step = (context: StepContext) => readonly Decision[];
+
+/** Without its record, nothing says whether a node may begin its update, or has come back as it was. */
+const unlessUnreadable =
+  (step: Step): Step =>
+  (context) =>
+    context.driver.unreadable === undefined ? step(context) : [];
+
+/** In order of urgency: what protects nodes first, what reports last. */
+const steps: readonly Step[] = [
+  planDeletion,
+  planRollbacks,
+  planRepairs,
+  planOrphanedNodes,
+  planOpenings,
+  planGivenUp,
+  unlessUnreadable(planUpdates),
+  planMoves,
+  unlessUnreadable(planReleases),
+  planMachinePhases,
+  planSets,
+  planCandidates,
+  planSelection,
+  planStaging,
+  planHealth,
+  planPreservation,
+  planSoftTaints,
+  planMachines,
+  planSizes,
+  planConfiguration,
+  planUnfreezing,
+  planFinalizers,
+  planStatus,
+];
+
+/**
+ * Decides what to do next in a pool. The same snapshot, policy and time always give the same decisions. Decisions are independent of each
+ * other. Apply the writes of each in order, and stop at the first that fails. A plan writes each object at most once. If it is empty,
+ * `explain` says why. Use it in a controller. Without access to Machines, use `planConductor`; to look ahead, `forecastPool`.
+ *
+ * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
+ * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
+ */
+export function planPool(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date): readonly Decision[] {
+  return decisionsOf(contextOf(snapshot, policy, requireTimestamp(time, 'planPool: now')));
+}
+
+/**
+ * The policy's checks and hooks whose answers `planPool` needs now. Make the calls once its decisions about the record are applied, and put
+ * the answers into later snapshots.
+ *
+ * @example for (const call of dueCalls({ ...snapshot, answers }, policy, now)) start(call);
+ */
+export function dueCalls(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date): readonly Call[] {
+  const now = requireTimestamp(time, 'dueCalls: now');
+  if (!policy.checks?.length && !policy.hooks?.length) return [];
+  const context = contextOf(snapshot, policy, now);
+  return isOurs(context) && context.driver.unreadable === undefined ? context.starts().calls : [];
+}
+
+const isOurs = ({ view }: StepContext): boolean => !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
+
+export function decisionsOf(context: StepContext): readonly Decision[] {
+  if (!isOurs(context)) return [];
+  // Until they are adopted, the pool seems to lack these machines.
+  const adoptions = planAdoption(context.view);
+  if (adoptions.length > 0) return compatible(context, [...planDeletion(context), ...adoptions]);
+  const decisions: Decision[] = [];
+  for (const step of steps) for (const decision of step(context)) decisions.push(decision);
+  return compatible(context, decisions);
+}
+
+/**
+ * The next step in the drain of one node, as `planPool` decides it. To see what a drain would do before it starts, use `checkDrain`.
+ *
+ * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
+ */
+export function planNodeDrain(snapshot: SnapshotInput, policy: PoolPolicy, time: string | Date, node: string): DrainPlan | undefined {
+  const context = contextOf(snapshot, policy, requireTimestamp(time, 'planNodeDrain: now'));
+  const each = context.nodes.find(({ name }) => name === node);
+  return each && drainOf(context, each)?.plan;
+}
+
+/**
+ * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry or a deadline is running. Undefined if
+ * only a change can make a difference.
+ *
+ * @returns milliseconds from `time`
+ * @example const wait = requeueAfter(snapshot, now); if (wait !== undefined) setTimeout(reconcile, wait);
+ */
+export function requeueAfter(found: SnapshotInput, time: string | Date): number | undefined {
+  const now = requireTimestamp(time, 'requeueAfter: now');
+  const { members, deployments, snapshot, record } = viewPool(found);
+  const isMoving = members.some(
+    ({ phase, machinePhase, node, isReady }) =>
+      phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || machinePhase === 'Failed' || (node !== undefined && !isReady),
+  );
+  const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
+  return requeueDelay(snapshot, isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined, now);
+}

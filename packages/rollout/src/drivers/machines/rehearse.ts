@@ -1,0 +1,120 @@
+import {
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type Node,
+  type ObjectMeta,
+  type Pod,
+  requireTimestamp,
+  toPlain,
+} from '@gardener-inplace/api';
+import { readableMetadata, strategicPatch } from '@gardener-inplace/node-state/internal';
+import { drainBlockers } from '../../drain/budgets.js';
+import { selectedPods } from '../../policy/pod-selector.js';
+import { podsToDrain } from '../../drain/pods.js';
+import { isTerminating } from '../../objects/helpers.js';
+import { mergePatch } from '../../objects/merge.js';
+import type { Write } from '../../objects/write.js';
+import { type PoolSnapshot, readSnapshot } from './snapshot.js';
+
+interface Stored {
+  readonly metadata?: ObjectMeta;
+}
+
+/** A pool in memory that accepts writes like an API server, with versions, preconditions and conflicts. */
+export interface Rehearsal {
+  readonly snapshot: () => PoolSnapshot;
+  /** Returns false if the write was refused. Skip the rest of its decision then. */
+  readonly perform: (write: Write, now: string) => boolean;
+  /** Patches an object, as an agent, a kubelet or a user would. */
+  readonly change: (resource: string, name: string, patch: object) => void;
+}
+
+/** Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout, use `forecastPool`. */
+export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
+  const { snapshot: read, isUnclear } = readSnapshot(found);
+  // A rehearsal always runs our planner, whichever controller manages the real pool.
+  const { leader: _, ...snapshot } = read;
+  // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the cluster.
+  const start = isUnclear ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) } : snapshot;
+  const tables = new Map<string, Map<string, Stored>>([
+    ['machinedeployments', table(start.deployments)],
+    ['machinesets', table(start.machineSets)],
+    ['machines', table(start.machines)],
+    ['nodes', table(start.nodes)],
+    ['pods', table(start.pods ?? [], 'pods')],
+  ]);
+  let version = 1;
+  const all = <T extends Stored>(plural: string): readonly T[] => [...(tables.get(plural)?.values() ?? [])] as T[];
+  /** The namespace may be left out. */
+  const find = (plural: string, object: Write['object']): Stored | undefined =>
+    tables.get(plural)?.get(keyOf(plural, object)) ??
+    (object.namespace === undefined ? all(plural).find(({ metadata }) => metadata?.name === object.name) : undefined);
+  const store = (plural: string, object: Stored): void => {
+    version += 1;
+    tables
+      .get(plural)
+      ?.set(keyOf(plural, object.metadata ?? {}), { ...object, metadata: { ...object.metadata, resourceVersion: String(version) } });
+  };
+  const current = (): PoolSnapshot => ({
+    ...start,
+    deployments: all<MachineDeployment>('machinedeployments'),
+    machineSets: all<MachineSet>('machinesets'),
+    machines: all<Machine>('machines'),
+    nodes: all<Node>('nodes'),
+    pods: all<Pod>('pods'),
+  });
+
+  const perform = (write: Write, now: string): boolean => {
+    const { plural } = write.resource;
+    const rows = tables.get(plural) ?? new Map<string, Stored>();
+    const found = find(plural, write.object);
+    if (write.verb === 'check-drained') {
+      const pods = all<Pod>('pods').filter((pod) => pod.spec?.nodeName === write.object.name);
+      return podsToDrain(selectedPods(pods, write.podSelector), write.cordonedSince).length === 0;
+    }
+    if (write.verb === 'check-gone') return found?.metadata?.uid !== write.uid;
+    if (write.verb === 'create') {
+      if (found !== undefined) return false;
+      const metadata = {
+        ...(write.body as Stored).metadata,
+        uid: `uid-${write.object.name}`,
+        creationTimestamp: requireTimestamp(now, 'perform: now'),
+        generation: 1,
+      };
+      store(plural, { ...write.body, metadata });
+      return true;
+    }
+    if (found === undefined) return false;
+    if (write.verb === 'check-unchanged') return found.metadata?.resourceVersion === write.resourceVersion;
+    if (write.verb === 'delete' || write.verb === 'evict') {
+      if (found.metadata?.uid !== write.uid) return false;
+      if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0) return false;
+      return rows.delete(keyOf(plural, found.metadata ?? {}));
+    }
+    const expected = (write.body as Stored).metadata?.resourceVersion;
+    if (expected !== undefined && expected !== found.metadata?.resourceVersion) return false;
+    const patched = (write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)) as Stored;
+    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) return rows.delete(keyOf(plural, found.metadata ?? {}));
+    store(plural, patched);
+    return true;
+  };
+  const change = (plural: string, name: string, patch: object): void => {
+    const found = find(plural, { name });
+    if (found !== undefined) store(plural, mergePatch(found, toPlain<object>(patch)) as Stored);
+  };
+  return { snapshot: current, perform, change };
+}
+
+/** Only the pods of a pool come from several namespaces. */
+const keyOf = (plural: string, { namespace = '', name = '' }: Partial<Write['object']>): string =>
+  plural === 'pods' ? `${namespace}/${name}` : name;
+
+const table = (objects: readonly Stored[], plural = ''): Map<string, Stored> =>
+  new Map(
+    objects.map((object, index) => [
+      keyOf(plural, readableMetadata(object)),
+      { ...object, metadata: { ...readableMetadata(object), resourceVersion: readableMetadata(object).resourceVersion ?? `0${index}` } },
+    ]),
+  );

@@ -1,0 +1,201 @@
+import {
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  requireOptions,
+} from '@gardener-inplace/api';
+import type { Leader, ObjectInput } from '@gardener-inplace/node-state';
+import { flag, list, map, object, readAs, type Shape, text } from '@gardener-inplace/node-state/internal';
+import { volumeList } from '../../drain/local-volumes.js';
+import type { EvictionAnswer } from '../../drain/plan.js';
+import type { Heartbeats } from '../../node/heartbeats.js';
+import { inOrder, readList, type Unreadable } from '../../objects/read.js';
+import { factShapes } from '../../objects/shapes.js';
+import type { CallAnswer } from '../../core/gates/calls/types.js';
+
+/** The objects of one pool. They may come from a cache, because every write has a precondition. */
+export interface PoolSnapshot {
+  /** All deployments of the pool, for example one per zone. */
+  readonly deployments: readonly MachineDeployment[];
+  /** The sets of those deployments, old and new. */
+  readonly machineSets: readonly MachineSet[];
+  /** The machines of those sets. */
+  readonly machines: readonly Machine[];
+  /** The nodes of the machines, and those in the pool record whose machine has left the pool. */
+  readonly nodes: readonly Node[];
+  /** Pods on the pool's nodes. */
+  readonly pods?: readonly Pod[];
+  /**
+   * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and on other control plane nodes, those that wait for a node,
+   * and those of workloads that have run in the pool.
+   */
+  readonly otherPods?: readonly Pod[];
+  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  readonly replicas?: Readonly<Record<string, number>>;
+  /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
+  readonly shootInfo?: Readonly<Record<string, string>>;
+  /** The answers to `dueCalls`, by id. Pass `{}` while there are none. */
+  readonly answers?: Readonly<Record<string, CallAnswer>>;
+  /** PodDisruptionBudgets of all namespaces. */
+  readonly budgets?: readonly PodDisruptionBudget[];
+  /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
+  readonly volumes?: readonly object[];
+  /** What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node objects alone. */
+  readonly heartbeats?: Heartbeats;
+  /** The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are not compared. */
+  readonly resourceSlices?: readonly object[];
+  /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
+  readonly awayElsewhere?: readonly string[];
+  /** The nodes outside the pool. They may take its pods, and only one control plane node of all may be away. */
+  readonly otherNodes?: readonly Node[];
+  /** If the pool has control plane nodes: the values of the annotation `marks.poolRecord` on the deployments of other pools. */
+  readonly otherRecords?: readonly string[];
+  /** The last eviction responses, by pod UID. */
+  readonly evictions?: Readonly<Record<string, EvictionAnswer>>;
+  /** Maps each claim (`namespace/name`) to its volume's name in a node's `volumesAttached`. A drain waits for these volumes to detach. */
+  readonly attachedNames?: Readonly<Record<string, string>>;
+  /** By node name: why it must not be selected now, for example a preflight's verdict. */
+  readonly blockers?: Readonly<Record<string, string>>;
+  /**
+   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others. Leave a
+   * node out now and then to try it again. Default: none.
+   */
+  readonly unwritable?: Readonly<Record<string, string>>;
+  /** What an updated node looks like. Used to confirm the success of agents that record no attempt. See `agentSecretOf` for `checksum`. */
+  readonly expected?: { readonly checksum?: string; readonly kubeletVersion?: string };
+  /**
+   * Whether the provider's machine controller is running. If so, draining nodes that are labelled as selected is left to it. Default:
+   * false.
+   */
+  readonly isMachineControllerRunning?: boolean;
+  /**
+   * Which controller manages the pool; see `leadersOf`. Under machine-controller-manager, plans are empty and claims are ignored.
+   * Only under gardener-inplace-controller do plans add finalizers to deployments. Default: the caller.
+   */
+  readonly leader?: Leader;
+}
+
+const facts = {
+  ...factShapes,
+  awayElsewhere: list(text),
+  otherRecords: list(text),
+  volumes: volumeList,
+  attachedNames: map(text),
+  blockers: map(text),
+  expected: object({ checksum: text, kubeletVersion: text }),
+  isMachineControllerRunning: flag,
+  leader: text,
+} as const satisfies Readonly<Record<string, Shape>>;
+
+const factEntries = Object.entries(facts) as readonly (readonly [keyof typeof facts, Shape])[];
+
+const requiredLists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
+type ObjectLists = Pick<PoolSnapshot, (typeof requiredLists)[number] | 'pods' | 'otherPods' | 'otherNodes' | 'budgets'>;
+
+/** A `PoolSnapshot` whose objects are raw, checked by `readObject`, or a mix of both. */
+export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
+  readonly [List in keyof ObjectLists]:
+    | readonly ObjectInput<NonNullable<ObjectLists[List]>[number]>[]
+    | (List extends 'pods' | 'otherPods' | 'otherNodes' | 'budgets' ? undefined : never);
+};
+
+const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
+
+/** The result of {@link readSnapshot}. Pass it on as it is; to change a snapshot, change the objects and read them again. */
+export class CheckedSnapshot {
+  /** The pool without its unreadable parts. */
+  readonly snapshot: PoolSnapshot;
+  /** What was left out, and why. */
+  readonly unreadable: readonly Unreadable[];
+  /** A MachineDeployment is unreadable, so the desired state is unknown and nothing is planned. */
+  readonly isUnclear: boolean;
+
+  constructor(snapshot: PoolSnapshot, unreadable: readonly Unreadable[] = [], isUnclear = false) {
+    this.snapshot = snapshot;
+    this.unreadable = unreadable;
+    this.isUnclear = isUnclear;
+  }
+
+  /** On the prototype, so that a modified copy does not pass as checked. */
+  get [isChecked](): true {
+    return true;
+  }
+}
+
+/** What the planner's functions accept: the objects of a pool, or the result of {@link readSnapshot}. */
+export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
+
+/** A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is empty, and nothing is decided. */
+export function requireLists(objects: Partial<SnapshotObjects>): void {
+  const isWrapped = (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
+  if (isWrapped || requiredLists.some((name) => objects?.[name] !== undefined))
+    requireOptions('The objects of a pool', objects, [], requiredLists);
+}
+
+/**
+ * Checks the objects of one pool. Parts with the wrong type are left out and listed in `unreadable`; Dates become strings. `planPool`,
+ * `explain` and `requeueAfter` call this themselves when they get raw objects. Call it first to check only once for all of them. To split a
+ * cluster's objects into pools, use `poolSnapshots`.
+ *
+ * @throws TypeError if one of the lists `deployments`, `machineSets`, `machines` and `nodes` is missing.
+ * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });
+ */
+export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
+  const found: Partial<SnapshotObjects> | CheckedSnapshot = typeof input === 'object' && input !== null ? input : {};
+  if (isChecked in found) return found;
+  requireLists(found);
+  const deployments = readList('MachineDeployment', found.deployments, 'deployments');
+  const machineSets = readList('MachineSet', found.machineSets, 'machineSets');
+  const machines = readList('Machine', found.machines, 'machines');
+  const nodes = readList('Node', found.nodes, 'nodes');
+  const pods = readList('Pod', found.pods, 'pods');
+  const otherPods = readList('Pod', found.otherPods, 'otherPods');
+  const otherNodes = readList('Node', found.otherNodes, 'otherNodes');
+  const budgets = readList('PodDisruptionBudget', found.budgets, 'budgets');
+  const rest = readFacts(found);
+  return new CheckedSnapshot(
+    {
+      deployments: deployments.objects,
+      machineSets: machineSets.objects,
+      machines: machines.objects,
+      nodes: nodes.objects,
+      pods: pods.objects,
+      ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
+      ...(found.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
+      budgets: budgets.objects,
+      ...rest.values,
+    },
+    [deployments, rest, machineSets, machines, nodes, otherNodes, pods, otherPods, budgets]
+      .filter(({ unreadable }) => unreadable.length > 0)
+      .flatMap(({ unreadable }) => unreadable.toSorted(byObject)),
+    deployments.unreadable.some(({ path }) => !path.startsWith('status')),
+  );
+}
+
+const byObject = (a: Unreadable, b: Unreadable): number => Number(a.object > b.object) - Number(a.object < b.object);
+
+function readFacts(found: Partial<SnapshotObjects>): { readonly values: object; readonly unreadable: readonly Unreadable[] } {
+  const values: Record<string, unknown> = {};
+  const unreadable: Unreadable[] = [];
+  for (const [name, shape] of factEntries) {
+    if (found[name] === undefined) continue;
+    const { value, problems } = readAs(found[name], shape);
+    if (value !== undefined) values[name] = value;
+    for (const problem of problems) unreadable.push({ object: name, ...problem });
+  }
+  return { values, unreadable };
+}
+
+/** The order of a cache or a file must not change a plan. Pods are sorted node by node, when they are needed. */
+export const sortedSnapshot = (snapshot: PoolSnapshot): PoolSnapshot => ({
+  ...snapshot,
+  deployments: inOrder(snapshot.deployments),
+  machineSets: inOrder(snapshot.machineSets),
+  machines: inOrder(snapshot.machines),
+  nodes: inOrder(snapshot.nodes),
+  ...(snapshot.budgets && { budgets: inOrder(snapshot.budgets) }),
+});

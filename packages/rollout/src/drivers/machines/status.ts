@@ -1,0 +1,60 @@
+// The status of a pool with Machines.
+import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { nameOf } from '../../objects/helpers.js';
+import { reasons } from '../../objects/reasons.js';
+import { phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
+import { judgePool } from '../../core/status/status.js';
+import { type Line, lineOf, lostLines } from '../../core/status/wait.js';
+import { isFailedAndKept, type StepContext } from './context.js';
+import { managerReason, whyNoNode } from './explain-manager.js';
+import { whyPreserved } from './preservation.js';
+import { healthOf } from './steps/health.js';
+import { type Member, nodeNameOf } from './view.js';
+import { isPolicyMissing } from './warnings.js';
+
+const incomplete = blocked('NODE_MISSING', 'the pool does not have the machines that it should, each with a node');
+const unproven = blocked('POLICY', "the controller's record shows that the rollout is not over", { help: "pass the controller's policy" });
+
+/** @param starting the nodes that get their slot with this plan */
+export function judgeMachines(context: StepContext, starting?: readonly string[]) {
+  const { view } = context;
+  const isManaged = view.snapshot.leader === 'machine-controller-manager';
+  const isIdle = view.record?.progress === undefined && view.members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
+  const starts = isManaged || isIdle ? undefined : context.starts();
+  const stop = isManaged || isIdle ? undefined : selectionStop(context)?.blocker;
+  const reasonOf = (member: Member): Blocker =>
+    isManaged
+      ? managerReason(member, context)
+      : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ?? memberReason(member, context, stop));
+  const members = view.members.map((member): Line => {
+    const [each, reason] = [context.nodeOf(member), () => reasonOf(member)];
+    if (each !== undefined) return lineOf(each, reason);
+    return {
+      name: nodeNameOf(member) || nameOf(member.machine),
+      phase: member.phase,
+      state: member.isUpdated ? 'done' : 'waiting',
+      reason,
+    };
+  });
+  const isOver = starts === undefined || view.record?.progress === undefined || !isPolicyMissing(view, context.policy);
+  const unfinished = view.members.length !== view.replicas ? incomplete : isOver ? undefined : unproven;
+  const input = {
+    lines: [...members, ...lostLines(starts, members)],
+    stop: isManaged ? reasons.nothingToSelect : stop,
+    starts,
+    starting,
+    unfinished,
+  };
+  // Nothing keeps the clock under machine-controller-manager.
+  return { ...judgePool(isManaged ? { ...context, record: undefined } : context, input), reasonOf };
+}
+
+/** What the Machine shows comes before what the node does. */
+function memberReason(member: Member, context: StepContext, stop: Blocker | undefined): Blocker {
+  const replacement = healthOf(context, member)?.blocked;
+  if (replacement !== undefined) return blocked('REPLACEMENT_BLOCKED', replacement);
+  if (isFailedAndKept(context, member) && !member.holdsSlot) return blockerOf(whyPreserved(member));
+  const each = context.nodeOf(member);
+  if (each === undefined) return whyNoNode(member);
+  return member.isGoing ? reasons.deleted : phaseReason(context, each, stop);
+}

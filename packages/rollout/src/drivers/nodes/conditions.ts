@@ -1,0 +1,52 @@
+// The conditions of an InPlacePool. Ready, Reconciling and Stalled follow kstatus (kubernetes-sigs/cli-utils), which Helm and Flux use.
+import type { InPlacePool, InPlacePoolCondition } from '@gardener-inplace/api';
+import { type Blocker, sentenceOf } from '../../objects/blocker.js';
+import { findCondition } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import { type PoolStatus, withNode } from '../../core/status/status.js';
+
+const camelCase = (code: string): string => code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
+const longestMessage = 2000;
+
+type Wording = readonly [reason: string, message: string];
+
+/** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
+const wordingOf = (blocker: Blocker): Wording => [
+  camelCase(blocker.code),
+  blocker.code === 'MANUAL' ? 'waiting for a person to select the next node' : sentenceOf(blocker).slice(0, longestMessage),
+];
+
+/** Whether the stored status calls this generation complete. An earlier release kept no other note of that. */
+export function wasComplete(pool: InPlacePool): boolean {
+  const found = findCondition(pool, 'Complete');
+  return found?.status === 'True' && found.observedGeneration === (pool.metadata?.generation ?? 0);
+}
+
+/** @param hasCompleted whether this generation has been complete once */
+export function conditionsOf(
+  pool: InPlacePool,
+  { state, blocker, needsPerson: stuck }: PoolStatus,
+  hasCompleted: boolean,
+  now: string,
+): readonly InPlacePoolCondition[] {
+  const condition = (type: string, holds: boolean, [reason, message]: Wording): InPlacePoolCondition => {
+    const [status, before] = [holds ? 'True' : 'False', findCondition(pool, type)] as const;
+    const lastTransitionTime = before?.status === status ? before.lastTransitionTime : timestamp(Math.floor(Date.parse(now) / 1000) * 1000);
+    return { type, status, observedGeneration: pool.metadata?.generation ?? 0, lastTransitionTime, reason, message };
+  };
+  const wait =
+    stuck ?? (blocker?.code === 'START' || blocker?.code === 'SLOT' ? undefined : blocker && withNode(blocker, blocker.action?.node));
+  const open: Wording = wait === undefined ? ['Updating', 'nodes are being updated'] : wordingOf(wait);
+  const progress: Wording = state === 'done' ? ['UpToDate', 'every node is up to date'] : open;
+  const alarm: Wording = stuck === undefined ? ['NotBlocked', 'nothing needs a person'] : open;
+  const isReady = hasCompleted && stuck === undefined;
+  const readiness: Wording =
+    isReady && state !== 'done' ? ['RolledOut', 'this generation has been complete, and nothing needs a person'] : progress;
+  return [
+    condition('Complete', state === 'done', progress),
+    condition('Blocked', stuck !== undefined, alarm),
+    condition('Ready', isReady, readiness),
+    condition('Reconciling', !hasCompleted && stuck === undefined, readiness),
+    condition('Stalled', stuck !== undefined, alarm),
+  ];
+}

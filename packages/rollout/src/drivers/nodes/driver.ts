@@ -1,0 +1,251 @@
+import { isRecord, marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf, isMoment } from '@gardener-inplace/api/helpers';
+import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-state';
+import { decodeNode, isAtWork, list, object, poolAnnotation, readMarks, text } from '@gardener-inplace/node-state/internal';
+import { readNodeObjects } from '../../drain/cluster.js';
+import { indexPods } from '../../drain/disruptions.js';
+import { isHalfUpdated } from '../../node/history.js';
+import { isUpdatedByGardenlet } from '../../node/other-programs.js';
+import { poolNodeOf } from '../../node/pool-node.js';
+import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { blocked } from '../../objects/blocker.js';
+import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
+import { recordUnreadable } from '../../objects/reasons.js';
+import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
+import { createRollout, disruptionsOfPool } from '../../core/create.js';
+import { limitOfPolicy, outageOf, useOfLimit } from '../../core/gates/limit.js';
+import type { NodeFacts, RolloutNode } from '../../core/node.js';
+import { hasSlot, removalOfLeaving, withStanding } from '../../core/observe/nodes.js';
+import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
+import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../core/record/record.js';
+import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
+import type { Success, UpdateDriver } from '../../core/steps/driver.js';
+import type { Budget, Pool } from '../../core/types.js';
+import type { Leavers } from './summary.js';
+import type { NodesOptions, NodesSnapshot } from './types.js';
+
+/** The pool record of this driver. Its `templateHash` is the target. */
+export interface NodesRecord extends PoolRecord {
+  /** When the rollout began. A new target in the middle continues it. */
+  readonly startedAt?: string | undefined;
+  /** Names the pool on its candidates, for as long as it may have any. */
+  readonly id?: string | undefined;
+  /** The last generation of an InPlacePool that has been complete. */
+  readonly completed?: number | undefined;
+  /** What a standing pool keeps between its rounds. */
+  readonly memory?: PoolMemory | undefined;
+  /** Since when an InPlacePool waits for a slot that other pools use, and which pools those are. */
+  readonly queued?: { readonly since: string; readonly behind: readonly string[] } | undefined;
+}
+
+export function formatNodesRecord({ startedAt, id, completed, memory, queued, ...record }: NodesRecord, isAuto: boolean): string {
+  const { progress, stall, ...slots } = JSON.parse(formatRecord(record)) as PoolRecord;
+  return JSON.stringify({
+    version: 1,
+    startedAt,
+    id,
+    completed,
+    ...slots,
+    [isAuto ? 'progress' : progressByHand]: progress,
+    memory,
+    queued,
+    stall,
+  });
+}
+
+const queuedShape = object({ since: text, behind: list(text) }, ['since', 'behind']);
+
+/** Undefined if any part is damaged. */
+export function parseNodesRecord(stored: string): NodesRecord | undefined {
+  const value = parseJson(stored);
+  const record = wholeRecordOf(value);
+  if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
+  const { startedAt, id, completed, memory, queued } = value;
+  if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) return undefined;
+  return {
+    ...record,
+    memory,
+    queued: queuedShape.fits(queued) ? (queued as NodesRecord['queued']) : undefined,
+    startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined,
+    id: typeof id === 'string' ? id : undefined,
+    completed: typeof completed === 'number' ? completed : undefined,
+  };
+}
+
+/** What an InPlacePool knows beyond the snapshot of `planNodes`. */
+export interface Overlay {
+  readonly pool: Pick<Pool, 'id' | 'isAuto' | 'isPaused'>;
+  readonly driver: Partial<UpdateDriver>;
+  /** The node without what belongs to other pools. */
+  readonly stateOf: (node: Node) => NodeState & { readonly node: Node };
+  readonly node: (each: NodeFacts) => NodeFacts;
+  /** Nodes that another pool has claimed first, so that a slot of ours is void. */
+  readonly lost: readonly string[];
+  /** Whether a node outside the pool has its claim. */
+  readonly hasClaimed: (node: Node) => boolean;
+  /** The records of the other pools, and the nodes that may be away by one that cannot be read. */
+  readonly otherRecords: readonly string[];
+  readonly awayElsewhere: readonly string[];
+}
+
+/** The rollout of a pool of nodes without Machines. */
+export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, now: string, options: NodesOptions, overlay?: Overlay) {
+  const { target, evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices } = snapshot;
+  const facts = { evictions, replicas, shootInfo, answers, unwritable, heartbeats, resourceSlices };
+  const { nodes: given, pods, budgets, volumes } = readNodeObjects('planNodes', snapshot);
+  const names = new Set(given.map(nameOf));
+  const outside = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
+  const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
+  const decided = setAsideNodes([{ annotations: snapshot.steering ?? {} }], [...given, ...outside], record?.progress);
+  const setAside = new Map([...decided, ...Object.entries(snapshot.setAside ?? {})]);
+  const stateOf = (node: Node) => ({ node, target, ...(overlay?.stateOf ?? decodeNode)(node) });
+  const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);
+  // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays in the pool until a person sets it aside.
+  const stays = (each: (typeof claimed)[number]): boolean =>
+    isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
+  const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
+  const left = claimed.filter((each) => !stays(each));
+  for (const { node } of kept) names.add(nameOf(node));
+  const [states, others] = [[...given.map(stateOf), ...kept], outside.filter((node) => !names.has(nameOf(node)))];
+  const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
+  const slots = new Map(slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]));
+  for (const name of overlay?.lost ?? []) slots.delete(name);
+  const nodes = states
+    .map((state) => rolloutNodeOf(state, slots, options))
+    .map((each) => withStanding({ slots, record }, overlay?.node(each) ?? each));
+  const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
+  const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
+  const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords, otherNodes: snapshot.otherNodes && [] };
+  const pool: Pool = {
+    nodes,
+    // Two pools may begin at the same time, but not with the same node.
+    id: record?.id ?? (nodes[0] && `${nodes[0].name}@${now}`),
+    size: nodes.length,
+    isAuto: true,
+    isPaused: snapshot.steering?.[marks.paused] === 'true',
+    record,
+    slots,
+    setAside,
+    cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, ...facts },
+    podsOn: indexPods(pods),
+    ...overlay?.pool,
+  };
+  const driver: UpdateDriver = {
+    limit: limitOf(pool, policy, left),
+    unreadable: snapshot.record !== undefined && record === undefined ? recordUnreadable('the record') : undefined,
+    gates: options.gates ?? [],
+    unavailable: () =>
+      nodes
+        .filter((each) => !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name))
+        .map(({ name, node, isLent }) => `${name} (${isLent ? 'with another pool' : outageOf(node)})`),
+
+    followTargets: () => ({
+      progress: record?.progress,
+      memory: record?.memory,
+      isNewRollout: record !== undefined && record.templateHash !== target,
+    }),
+    disruptions: disruptionsOfPool(pool, policy, Date.parse(record?.startedAt ?? now)),
+    staging: {},
+    deadlineOf: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
+
+    judgeSuccess: (each) => judgeSuccess(each, options),
+    whyUnconfirmed: ({ marks: { attempt } }) =>
+      blocked(
+        'UNCONFIRMED',
+        `it reported success ${attempt?.ended === undefined ? 'without naming its target' : 'but does not run the target yet'}`,
+      ),
+    hasStored: ({ node }, reached) => reachedTargetOf(node) === reached,
+    removalOf(name, uid) {
+      const node = byName.get(name);
+      // Nothing but the node could have shown that its removal was intended.
+      if (node === undefined) return 'unseen';
+      if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
+      return whyBeingRemoved(node) === undefined ? undefined : removalOfLeaving(node, decodeNode(node), uid);
+    },
+    ...overlay?.driver,
+  };
+  const leftWaiting = others.flatMap((node) => (isOurCandidate(overlay?.pool.id ?? record?.id, node) ? { node, ...decodeNode(node) } : []));
+  return { rollout: createRollout(pool, driver, policy, now), record, left: [...left, ...leftWaiting] };
+}
+
+export type NodesRollout = ReturnType<typeof rolloutOfNodes>;
+
+/** Whether this pool made the node a candidate, and no pool has given it a slot. */
+const isOurCandidate = (id: string | undefined, node: Node): boolean =>
+  id !== undefined && annotationsOf(node)[poolAnnotation] === id && !holdsSlot(decodeNode(node).phase) && !isUpdatedByGardenlet(node);
+
+/** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
+function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {
+  const slot = own(record?.selected, nameOf(node));
+  const claim = slot && readMarks(node).claim;
+  return claim !== undefined && (claim.target === slot?.target || claim.target === record?.templateHash);
+}
+
+const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Failed';
+
+const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
+
+/** Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node would be drained. */
+function callerVerdict(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
+  if (isUpdated === undefined) return undefined;
+  const answer: unknown = isUpdated(node) ?? false;
+  if (typeof answer !== 'boolean') throw new TypeError('planNodes: "isUpdated" must return a boolean, and must not be async.');
+  return answer;
+}
+
+function rolloutNodeOf(
+  { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
+  slots: Pool['slots'],
+  options: NodesOptions,
+): NodeFacts {
+  const name = nameOf(node);
+  const isGoing = isTerminating(node);
+  const isAvailable = !isGoing && isReady(node) && !found.cordoned && startingTaint(node) === undefined && !holdsSlot(phase);
+  // An attempt at another target may have left the node half updated.
+  const isNoted = reachedTargetOf(node) === target && (found.attempt?.target ?? target) === target;
+  // Once a node is claimed for the target, only its agent's success can end the update.
+  const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
+  return {
+    name,
+    node,
+    marks: found,
+    phase,
+    target,
+    isUpdated: !hasToReport && (callerVerdict(node, options) ?? isNoted),
+    selection: 'ours',
+    isOverdue: false,
+    isPaused: false,
+    isLeaving: false,
+    isGoing,
+    isReady: !isGoing && isReady(node),
+    isAvailable,
+    isWorking: isAvailable && !slots.has(name),
+    settings: {},
+  };
+}
+
+/** A node that has left the pool keeps its slot until it is given back. */
+function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy, left: Leavers): Budget {
+  const isAside = (name: string): boolean => isLeftOut(setAside, name);
+  const leaving = countOf(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
+  return useOfLimit({
+    // A lost node keeps its slot by a verdict, which the core counts.
+    replicas: size + leaving,
+    maxUnavailable: limitOfPolicy(policy, size),
+    available: countOf(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
+    selected: countOf(nodes, ({ name }) => slots.has(name) && !isAside(name)) + leaving,
+  });
+}
+
+/** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
+function judgeSuccess({ node, target, marks: { attempt, claim, ready } }: RolloutNode, options: NodesOptions): Success {
+  const claimed = claim?.target ?? target!;
+  const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
+  if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
+  // Not by its time: the agent's clock may be behind.
+  const isNamed = attempt?.ended !== undefined && attempt.target === claimed;
+  if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
+  if (callerVerdict(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
+  // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.
+  return { is: isNamed || ready ? 'unconfirmed' : 'for another target' };
+}

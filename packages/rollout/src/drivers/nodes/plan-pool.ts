@@ -1,0 +1,187 @@
+import { type InPlacePool, type InPlacePoolStatus, marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { annotationsOf, isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { parseTarget, poolNamedIn } from '@gardener-inplace/node-state/internal';
+import { hasOpenAttempt } from '../../node/history.js';
+import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
+import { blocked, needsPerson } from '../../objects/blocker.js';
+import { nameOf, own } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
+import { compatible } from '../../core/create.js';
+import type { Call } from '../../core/gates/calls/types.js';
+import { needsSlot } from '../../core/observe/nodes.js';
+import { budgetWith } from '../../core/status/report.js';
+import { poolVersions } from '../../core/status/versions.js';
+import { giveBack } from '../../core/steps/release.js';
+import type { Selection } from '../../core/steps/select.js';
+import { conditionsOf, wasComplete } from './conditions.js';
+import { illMark } from './memory.js';
+import { planOf } from './plan.js';
+import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
+import { unheardSince } from './reports.js';
+import { summaryOf } from './summary.js';
+import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
+
+/** Reports expire without any change of an object. */
+const idleMilliseconds = 10 * minute;
+
+const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered');
+
+const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check spec.nodeSelector and the labels of the nodes' });
+
+/**
+ * Decides what to do next in an InPlacePool, and what its status is. It is `planNodes` with the pool's nodes, policy and record, and
+ * with the agents' reports as the judge of which nodes need the update.
+ *
+ * @throws TypeError if a field of the snapshot is missing, or the time is invalid
+ * @example
+ * const review = reviewInPlacePool(pool, { pools, nodes });
+ * const { status, decisions } = planInPlacePool({ pool, pools, nodes, pods, budgets, review }, new Date());
+ */
+export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Date): InPlacePoolPlan {
+  const now = requireTimestamp(time, 'planInPlacePool: now');
+  requireOptions('planInPlacePool', snapshot, ['pool', 'pools', 'nodes', 'pods', 'budgets', 'review']);
+  const found = rolloutOfInPlacePool(snapshot, now);
+  const { rollout, unknown } = found;
+  const { pool } = snapshot;
+  const generation = pool.metadata?.generation ?? 0;
+  const summary = summaryOf(rollout, found.left, {
+    doubtAbout(each) {
+      const { name, phase, target } = each;
+      if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
+      if (phase === 'Draining' && unheardSince(each.node) !== undefined) return unknown(name) ?? unheard;
+      if (phase === 'Draining' && target === undefined) return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
+      return holdsSlot(phase) ? undefined : unknown(name);
+    },
+    leftAlone: found.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
+    whenEmpty,
+    alarm: found.invalid,
+    isPlanned: found.isPlanned,
+    isEdited: pool.status?.observedGeneration !== generation,
+  });
+  const { selection } = summary;
+  const poolStatus =
+    found.invalid === undefined ? summary.status() : { ...summary.status(), blocker: found.invalid, needsPerson: found.invalid };
+  const { state, blocker, counts } = poolStatus;
+  const isComplete = state === 'done';
+  const completed = isComplete || wasComplete(pool) ? generation : found.record?.completed;
+  const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, {
+    completed,
+    queued: queuedOf(found, selection),
+  });
+  const usable =
+    rollout.driver.unreadable === undefined
+      ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found)]
+      : [];
+  return {
+    ...plan,
+    ...(plan.calls && { calls: plan.calls.map((call) => withReadableTarget(call, pool, found.revision)) }),
+    isComplete,
+    blocker,
+    poolStatus,
+    phases: poolStatus.nodes.map(({ phase }) => phase),
+    decisions: compatible(rollout, usable),
+    requeueAfter: requeueAfter ?? idleMilliseconds,
+    status: {
+      observedGeneration: generation,
+      nodes: counts.nodes,
+      updatedNodes: counts.updated,
+      updatingNodes: counts.updating,
+      failedNodes: counts.failed,
+      ...pendingVersion(pool, found, selection, isComplete),
+      conditions: conditionsOf(pool, poolStatus, completed === generation, now),
+      ...(record !== undefined && { record }),
+    },
+    checks: found.record?.progress?.checks,
+    get budget() {
+      return budgetWith(rollout.starts().verdicts, rollout);
+    },
+    get versions() {
+      const done = new Set(poolStatus.nodes.flatMap((each) => (each.state === 'done' ? each.name : [])));
+      const updated = rollout.nodes.flatMap(({ name, node }) => (done.has(name) ? node : []));
+      const outdated = rollout.nodes.filter(({ isUpdated }) => !isUpdated);
+      return outdated.length === 0 ? undefined : poolVersions(outdated, updated, snapshot.pool.spec.kubernetesVersion).versions;
+    },
+    get nodes() {
+      return summary.report().nodes;
+    },
+    get warnings() {
+      return summary.report().warnings;
+    },
+  };
+}
+
+/** The pool no longer says what an update under its former commands was for. */
+function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string): Call {
+  const isFormer = call.kind === 'hook' && call.when === 'after' && (parseTarget(call.target)?.revision ?? revision) !== revision;
+  const { target, kubernetesVersion } = isFormer ? ({} as InPlacePool['spec']) : spec;
+  return { ...call, target: target || kubernetesVersion, kubernetesVersion };
+}
+
+/** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
+const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollout): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const { name, node, phase, marks: found } = each;
+    const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
+    const doubt = unknown(name);
+    const overlap = doubt?.code === 'POOL_OVERLAP' ? doubt : undefined;
+    if (phase === 'Ready' && isOutdated) return giveBack(rollout, node, 'the pool changed before the update started');
+    if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
+    // A node that may be half updated waits behind its cordon.
+    if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
+    const refusal =
+      overlap ??
+      (unheardSince(node) === undefined ? undefined : doubt) ??
+      refusalOf(name) ??
+      (isOutdated ? (doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each)) : undefined);
+    return refusal && giveBack(rollout, node, refusal.cause);
+  });
+
+function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress }: Selection) {
+  if (sharing === undefined || rollout.isPaused || grants.length > 0) return undefined;
+  // The turn that has come lasts for the calls that go before a start, unless one fails.
+  const isCalling = ['CHECK_PENDING', 'HOOK_DUE'].includes(rollout.starts().blocker?.code ?? '');
+  if (isCalling && record?.queued !== undefined && !progress?.hooks?.some(({ failure }) => failure !== undefined)) return record.queued;
+  const waiting = rollout.nodes.filter((each) => needsSlot(rollout, each) && (rollout.isAuto || each.phase === 'Selected'));
+  return sharing.queuedFor(
+    waiting.map(({ name }) => name),
+    [...rollout.away().keys()],
+  );
+}
+
+function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
+  const { ill, wasReady } = rollout.starts().progress ?? rollout.starts().memory ?? {};
+  return decideEach(rollout.nodes, ({ name, node }) => {
+    if (sharing?.rivalsOn(name).some((rival) => rival.name === poolNamedIn(annotationsOf(node)[marks.ill]))) return undefined;
+    const wanted =
+      own(ill, name) === undefined ? undefined : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
+    const writes = annotationsOf(node)[marks.ill] === wanted ? [] : [annotateNode(node, { [marks.ill]: wanted ?? null })];
+    return decide('configure', `Node/${name}`, wanted === undefined ? 'the node is no longer ill' : 'the node is ill', writes);
+  });
+}
+
+/**
+ * Two leaders could each record a control plane node, or a shared node, in a different pool. So such a node is claimed only by a plan that has
+ * read its slot: that plan also sees every slot that was stored before. A drain begins only when the agent has shown that it is alive.
+ */
+function withoutEarlySteps(found: PoolRollout, { grants }: Selection, decisions: readonly Decision[]): readonly Decision[] {
+  const { record, rollout, sharing, foreign } = found;
+  const isEarly = ({ node: { name, node, phase }, slot }: Selection['grants'][number]): boolean => {
+    const isStored = own(record?.selected, name)?.since === slot.since;
+    if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;
+    const away = [...rollout.away().keys()].filter((other) => other !== name);
+    return !isStored || sharing.hindranceOf(name, away) !== undefined;
+  };
+  const early = grants.filter(isEarly);
+  const isForeign = ({ kind, subject }: Decision): boolean => kind !== 'record' && foreign.has(subject.slice('Node/'.length));
+  const silent = rollout.nodes.flatMap(({ name, node, phase }) => (phase === 'Draining' && unheardSince(node) ? `Node/${name}` : []));
+  const isDrain = ({ kind, subject }: Decision): boolean => ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);
+  return decisions.filter((each) => !isDrain(each) && !isForeign(each) && !early.some((grant) => grant.writes === each.writes));
+}
+
+function pendingVersion({ spec, status }: InPlacePool, { invalid, stored }: PoolRollout, { selected }: Selection, isComplete: boolean) {
+  const hasBegun = status?.pendingKubernetesVersion !== undefined || Object.values(selected).some(({ target }) => target === stored.target);
+  const current = hasBegun && !isComplete ? spec.kubernetesVersion : undefined;
+  const version = invalid === undefined ? current : status?.pendingKubernetesVersion;
+  return version === undefined ? {} : ({ pendingKubernetesVersion: version } satisfies InPlacePoolStatus);
+}

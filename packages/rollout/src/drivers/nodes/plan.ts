@@ -1,0 +1,140 @@
+import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
+import { isAtWork } from '@gardener-inplace/node-state/internal';
+import { isClosedBy } from '../../node/closed.js';
+import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
+import { nameOf } from '../../objects/helpers.js';
+import { requireValidPolicy } from '../../policy/check.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { compatible, requeueDelay } from '../../core/create.js';
+import type { RolloutNode } from '../../core/node.js';
+import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
+import { type Stall, withClock } from '../../core/record/stall.js';
+import { planCandidates } from '../../core/steps/candidates.js';
+import { closingsOf, opening, planOpenings } from '../../core/steps/closing.js';
+import type { UpdateContext } from '../../core/steps/driver.js';
+import { giveBack, planReleases, reachedTarget } from '../../core/steps/release.js';
+import { planRepairs } from '../../core/steps/repair.js';
+import type { Selection } from '../../core/steps/select.js';
+import { planSoftTaints } from '../../core/steps/soft-taints.js';
+import { planStaging } from '../../core/steps/staging.js';
+import { planGivenUp, planUpdates } from '../../core/steps/update.js';
+import type { RolloutContext } from '../../core/types.js';
+import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
+import { requireValidInput } from './input.js';
+import { type Leavers, type Summary, summaryOf } from './summary.js';
+import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
+
+/**
+ * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their agents may start, and when they return
+ * to service. It follows the same policy, gates and health checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
+ *
+ * @throws TypeError if a field of the snapshot is missing or malformed, or the policy, the time or the answer of a gate is invalid
+ * @example
+ * const plan = planNodes({ nodes, pods, budgets, target: '1.36.2', record }, { canary: 1, soak: '1h' }, new Date());
+ * await store(plan.record);
+ * for (const { writes } of plan.decisions) await send(writes);
+ */
+export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
+  const now = requireTimestamp(time, 'planNodes: now');
+  requireValidInput(snapshot, options);
+  requireValidPolicy('planNodes', policy);
+  const found = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const summary = summaryOf(found.rollout, found.left);
+  const poolStatus = summary.status();
+  return {
+    ...summary.report(),
+    isComplete: summary.isComplete,
+    blocker: poolStatus.blocker,
+    poolStatus,
+    ...planOf(found, snapshot, summary),
+  };
+}
+
+/**
+ * The record and the writes of a plan.
+ *
+ * @param ofPool for the record of an InPlacePool
+ */
+export function planOf(
+  { rollout, record, left }: NodesRollout,
+  snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
+  summary: Summary,
+  ofPool?: Pick<NodesRecord, 'completed' | 'queued'>,
+) {
+  const { now } = rollout;
+  const { unreadable } = rollout.driver;
+  const { selection } = summary;
+  const calls = unreadable === undefined ? rollout.starts().calls : [];
+  const isOver = (summary.isComplete || summary.isEmpty) && rollout.slots.size === 0;
+  // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
+  const closed = [...rollout.slots].filter(([name]) => selection.closing.get(name)?.verb === 'patch');
+  const progress = withClosedLeavers(rollout, selection.progress);
+  const format = (stall: Stall | undefined): string =>
+    formatNodesRecord(
+      {
+        templateHash: snapshot.target,
+        selected: { ...Object.fromEntries(closed), ...selection.selected },
+        ...(progress && { progress }),
+        startedAt: isOver ? undefined : (record?.startedAt ?? now),
+        // A node that has left or is set aside may be a candidate although the rollout is over.
+        id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
+        ...ofPool,
+        memory: rollout.driver.isStanding && progress === undefined ? rollout.starts().memory : undefined,
+        stall,
+      },
+      rollout.isAuto,
+    );
+  const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
+  const decisions = unreadable === undefined ? decisionsOf(rollout, selection, left) : [];
+  return {
+    record: unreadable === undefined ? next : snapshot.record!,
+    decisions,
+    reliesOn: [...new Set([...selection.reliesOn, ...decisions.flatMap(({ reliesOn = [] }) => reliesOn)])],
+    ...(calls.length > 0 && { calls }),
+    requeueAfter: requeueDelay(rollout.cluster, !isOver, now),
+  };
+}
+
+/** Other pools may have the same owner, so only the record shows that the taint on a node outside the pool is ours. */
+const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
+  (record?.progress?.closed ?? [])
+    .filter(({ name }) => !nodes.some((each) => each.name === name))
+    .flatMap(({ name }) => cluster.nodes.filter((node) => nameOf(node) === name && isClosedBy(node, policy.owner)));
+
+/** They stay in the record until they are open, because the caller stores it before it sends that write. */
+function withClosedLeavers(rollout: RolloutContext, progress: RolloutProgress | undefined): RolloutProgress | undefined {
+  const names = closedLeavers(rollout).map(nameOf);
+  const kept = rollout.record?.progress?.closed?.filter(({ name }) => names.includes(name)) ?? [];
+  return kept.length === 0 ? progress : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
+}
+
+function decisionsOf(rollout: UpdateContext, { closing, grants, progress }: Selection, left: Leavers): readonly Decision[] {
+  return compatible(rollout, [
+    ...planRepairs(rollout),
+    // Pods must not return while the agent is at work.
+    ...decideEach(left, (each) => (isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'))),
+    ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
+    ...planOpenings(rollout),
+    ...planCandidates(rollout),
+    ...planGivenUp(rollout),
+    ...planUpdates(rollout),
+    ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
+    ...planReleases(rollout),
+    ...decideEach([...closing], ([name, write]) =>
+      decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
+    ),
+    ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...planStaging(rollout),
+    ...closingsOf(rollout, { progress, grants }),
+    ...planSoftTaints(rollout),
+  ]);
+}
+
+/** The note outlives the claim, and is how the next plans know that the node is updated. */
+function noteTarget(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+  const target = each.isGoing ? undefined : reachedTarget(rollout, each);
+  if (target === undefined || rollout.driver.hasStored(each, target)) return undefined;
+  return decide('move', `Node/${each.name}`, `the node has reached ${target}`, [
+    annotateNode(each.node, { [marks.reachedTarget]: target }),
+  ]);
+}

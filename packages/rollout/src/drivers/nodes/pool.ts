@@ -1,0 +1,256 @@
+// An InPlacePool as a rollout of the driver for nodes without Machines.
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
+import {
+  decodeNode,
+  parseTarget,
+  poolAnnotation,
+  poolId,
+  poolNamedIn,
+  readableNode,
+  readMarks,
+  revisionOf,
+} from '@gardener-inplace/node-state/internal';
+import { hasOpenAttempt } from '../../node/history.js';
+import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
+import { inOrder } from '../../objects/read.js';
+import { reasons, recordUnreadable } from '../../objects/reasons.js';
+import { checkPolicy } from '../../policy/check.js';
+import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
+import { withPodHold } from '../../policy/rules.js';
+import type { Gate } from '../../core/gates/gate.js';
+import type { NodeFacts } from '../../core/node.js';
+import { isLeftOut } from '../../core/record/set-aside.js';
+import { quoted } from '../../core/status/evidence.js';
+import { rolloutOfNodes } from './driver.js';
+import { memoryOnNodes } from './memory.js';
+import { agentNeeds, type Answer, answerOf, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
+import { recordOf, setAsideOf, sharingOf } from './sharing.js';
+import type { InPlacePoolSnapshot } from './types.js';
+
+/** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
+const defaults: PoolPolicy = withPodHold({ vocabulary: 'gep' });
+
+/** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
+function readPool({ pool, review }: InPlacePoolSnapshot) {
+  const checked = checkPolicy(pool.spec.policy ?? {});
+  const ofPolicy = checked.ok ? [] : checked.errors.map(({ field, detail }) => ({ field: `spec.policy.${field}`, detail }));
+  const errors = [...review.errors, ...ofPolicy];
+  const invalid = errors[0] && blocked('POOL_INVALID', `${errors[0].field}: ${errors[0].detail}`);
+  // The review of a malformed pool ends before the rules for its checks and hooks.
+  const isUsable = checked.ok && errors.every(({ field }) => /^spec\.(?:kubernetesVersion|after)\b/.test(field));
+  return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
+}
+
+/**
+ * The first pool of `after` that is not complete. Its status may not show yet that one of its nodes needs an update. The wait is planned
+ * for as long as that pool can end it by itself.
+ */
+function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[]): { blocker: Blocker; isPlanned?: true } | undefined {
+  for (const name of pool.spec.after ?? []) {
+    const wait = (but: string, help?: string) => ({ blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }) });
+    const other = pools.find((each) => nameOf(each) === name);
+    if (other === undefined) return wait('but does not exist', 'create it, or remove it from after');
+    const [complete, stuck, setAside] = [findCondition(other, 'Complete'), findCondition(other, 'Blocked'), setAsideOf(other, nodes)];
+    const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
+    const isDue = (node: Node) =>
+      hostReportOf(poolView(node, name).node)?.state !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
+    if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
+      return stuck?.status === 'True'
+        ? wait(`and needs a person (${quoted(stuck.message ?? '')})`)
+        : { ...wait('and is not complete'), isPlanned: true };
+    const down = members.find((node) => !isReady(node));
+    // Another pool may be rebooting it.
+    if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase))
+      return { ...wait(`and its node ${nameOf(down)} is being updated`), isPlanned: true };
+    if (down !== undefined) return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
+  }
+  return undefined;
+}
+
+function poolsBefore(pool: InPlacePool, pools: readonly InPlacePool[]): ReadonlySet<string> {
+  const names = new Set(pool.spec.after);
+  for (const name of names) for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? []) names.add(earlier);
+  return names;
+}
+
+/** A record that cannot be read may have a slot for any control plane node of its pool. */
+const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly string[] =>
+  pool.status?.record === undefined || recordOf(pool) !== undefined
+    ? []
+    : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
+
+const notSelected = (node: string): Blocker =>
+  blocked('NO_REPORT', `the pool no longer selects ${node}, which its update has left unwell or unproven`, {
+    help: 'correct spec.nodeSelector or the labels of the node, or set it aside',
+  });
+
+export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
+  const { pool, pools, nodes: given, review, ...facts } = snapshot;
+  const name = nameOf(pool);
+  const rivals = pools.filter((each) => nameOf(each) !== name);
+  const all = inOrder(given.map(readableNode));
+  const selected = all.filter((node) => selectsNode(pool, node));
+  const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
+  const memory = record === undefined ? memoryOnNodes(selected) : record.memory;
+  const { tracked: tracks = [], ill = {}, canaries = [], soakingSince, soakedAt, targets } = { ...memory, ...record?.progress };
+  const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
+  const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
+  const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
+  const sharing = sharingOf(pool, rivals, all, selected, now);
+  const seen = (node: Node): Node => poolView(node, name).node;
+  const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion };
+  const overlapOf = (node: Node) => (sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined);
+  // A node may join with a later patch. One that a pool has taken there is another matter: the user may be hoping for a downgrade.
+  const isReached = lazy(() => selected.some((node) => patchesAhead(node, wanted.kubernetesVersion) === 0));
+  const hasJoinedAhead = (node: Node): boolean =>
+    patchesAhead(node, wanted.kubernetesVersion) === 1 &&
+    ((record !== undefined && record.completed === pool.metadata?.generation) || (readMarks(node).attempt === undefined && isReached()));
+  // An agent that does not replace a variable of `upToDate` has answered another question.
+  const toAnswer = agentNeeds({ upToDate: pool.spec.upToDate });
+  const answerFor = (node: Node): Answer =>
+    overlapOf(node) ?? (hasJoinedAhead(node) ? 'up-to-date' : (oldAgentOn(node, toAnswer) ?? answerOf(node, wanted, now)));
+  const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
+  const unknown = (node: string): Blocker | undefined => {
+    const answer = answers.get(node) ?? notSelected(node);
+    return typeof answer === 'string' ? undefined : answer;
+  };
+  const contested = selected.filter((node) => unknown(nameOf(node))?.code === 'POOL_OVERLAP');
+  // An overlap must not erase what an update has done to a node.
+  const leftAlone = new Set(contested.filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)));
+  // A pool that shares our other nodes would not take over what is held against this one.
+  const hasMoved = (node: Node): boolean =>
+    pools.some((each) => selectsNode(each, node) && sharing?.rivalsOn(nameOf(node)).some((rival) => rival.name === nameOf(each)) !== true);
+  // A mistyped selector must not cost an updated node its baseline and its soak.
+  const isUnproven = (node: Node): boolean =>
+    (selected.length === 0 || (soakingSince !== undefined && soakedAt === undefined && canaries.includes(nameOf(node)))) &&
+    tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
+  const isKept = (node: Node): boolean => (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
+  const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
+  const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
+  const useOf = (node: string) => sharing?.useOf(node);
+  const target = targetOf(revision, record, [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)], outdated);
+  // Another pool has the node, or has marked it last and we have no use for it. Its marks are that pool's to change.
+  function isForeign(node: Node): boolean {
+    const [each, notes] = [nameOf(node), annotationsOf(node)];
+    const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
+    const isWanted = (answers.get(each) === 'outdated' && !setAside.has(each)) || own(record?.selected, each) !== undefined;
+    return useOf(each) !== undefined || (!isWanted && sharing!.rivalsOn(each).some((rival) => rival.name === owner));
+  }
+  const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
+  const usedAs = (...wantedUses: readonly string[]): readonly string[] =>
+    [...foreign].filter((each) => wantedUses.includes(useOf(each) ?? ''));
+  function stateOf(node: Node) {
+    const state = decodeNode(node);
+    if (!foreign.has(nameOf(node))) return { ...state, node: seen(node) };
+    const { cordoned, attempt, lastUpdate } = state.marks;
+    return { node: seen(node), phase: 'Idle', marks: { ...readMarks({}), cordoned, attempt, lastUpdate } } as const;
+  }
+
+  const { invalid, policy } = readPool(snapshot);
+  // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new commands get their own canary afterwards.
+  const soaked = own(targets, name) ?? record?.templateHash ?? target;
+  const isBack = (node: string): boolean =>
+    !members.some((each) => nameOf(each) === node && hasClaimed(each)) && answers.get(node) !== 'outdated';
+  const areAllThere = soakingSince !== undefined || canaries.length >= Math.max(1, policy?.canary ?? 1);
+  const isSoakKept = soaked !== target && soakedAt === undefined && areAllThere && canaries.every(isBack);
+  const isNewRollout = soaked !== target && !isSoakKept;
+
+  const needs = agentNeeds(pool.spec, policy);
+  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(seen(node), needs)]));
+  const refusalOf = (node: string): Blocker | undefined => {
+    const refusal = own(review.refusals, node);
+    return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
+  };
+  // The update may be what silenced the agent or broke the command, so no further node follows.
+  const silenced = members.find((node) => unknown(nameOf(node)) && hasRun(node, target) && !setAside.has(nameOf(node)));
+  const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
+  const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;
+  const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
+  const isAuto = pool.spec.orchestrationType !== 'Manual';
+  const isPaused = pool.spec.paused === true;
+  // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
+  // control plane node, or of one that is in their way.
+  function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
+    const isAwaited = isControlPlaneNode(node) || sharing?.holdsUp(nameOf(node), poolsBefore(pool, rivals)) === true;
+    const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(found));
+    return isPaused ? reasons.paused : isRepair ? undefined : awaited;
+  }
+
+  function asReported(each: NodeFacts): NodeFacts {
+    const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
+    const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
+    const isKnown = typeof answer === 'string';
+    // A node that another pool has left half updated changes hands when a person retries it.
+    const isOurs = (claim?.pool ?? name) === name || (each.phase === 'Draining' && hasOpenAttempt(each.marks));
+    const mayRetarget = isOurs && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
+    const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
+    const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
+    // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
+    const isDone =
+      answer === 'up-to-date' ||
+      (!isKnown && (hasRun(each.node, target) || (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
+    return {
+      ...each,
+      ...((useOf(each.name) ?? 'canary') !== 'canary' && { isLent: true, isAvailable: false, isWorking: false }),
+      selection: isAuto ? 'ours' : 'by-person',
+      target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? target : undefined,
+      isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
+      // One silent agent must not keep the round open, and with it a soak that has long passed.
+      isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),
+    };
+  }
+
+  const gate: Gate = (node, facts) =>
+    refusalOf(nameOf(node)) ?? unknown(nameOf(node)) ?? halt ?? sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
+  const stored = { target, record: pool.status?.record };
+  const isDamaged = stored.record !== undefined && record === undefined;
+  const found = rolloutOfNodes(
+    { ...facts, ...stored, nodes: members, otherNodes: all, setAside: Object.fromEntries(setAside) },
+    resolvePolicy(policy ?? defaults),
+    now,
+    { gates: [gate] },
+    {
+      pool: { id: poolId(name), isAuto, isPaused },
+      driver: {
+        unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
+        staging: { checksum: revision },
+        isStanding: true,
+        followTargets: () => ({
+          progress: record?.progress,
+          memory,
+          isNewRollout,
+          ...(isSoakKept && { targets: { [name]: soaked }, changing: { since: record?.progress?.changingSince ?? now } }),
+        }),
+        // The report says what the node has reached.
+        hasStored: () => true,
+        requestKeyOf: ({ node }) => poolView(node, name).keyOf(marks.stagingRequest),
+      },
+      stateOf,
+      node: asReported,
+      lost: usedAs('claimed', 'failed'),
+      hasClaimed,
+      otherRecords: rivals.flatMap(({ status }) => status?.record ?? []),
+      awayElsewhere: [...rivals.flatMap((each) => possiblyAway(each, all)), ...usedAs('claimed')],
+    },
+  );
+  return {
+    ...found,
+    stored,
+    revision,
+    policy,
+    invalid,
+    leftAlone: [...leftAlone],
+    sharing,
+    foreign,
+    unknown,
+    refusalOf,
+    pauseOf,
+    isPlanned: isPlanned && halt === awaited,
+  };
+}
+
+export type PoolRollout = ReturnType<typeof rolloutOfInPlacePool>;

@@ -1,0 +1,141 @@
+// What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
+import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
+import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
+import { hostReportOf } from '@gardener-inplace/node-state/agent';
+import { decodeNode, formatTarget, parseTarget, readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
+import { claimId } from '@gardener-inplace/node-state/marks';
+import { agentProblemsOf } from '../../node/agent-problems.js';
+import { hasOpenAttempt } from '../../node/history.js';
+import { isUnanswered } from '../../node/staging-requests.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { listed, nameOf, own } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
+import { type Key, policyKeys } from '../../policy/keys.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import type { Check } from '../../policy/values.js';
+import { quoted } from '../../core/status/evidence.js';
+import { noProgress } from '../../core/record/progress.js';
+import type { NodesRecord } from './driver.js';
+
+/** An agent renews its report every six hours, or after each interval if that is longer. */
+const reportLifetime = 24 * 60 * minute;
+/** How long a restarted kubelet may take to report its version. */
+const kubeletDelay = 5 * minute;
+
+/** An agent may be busy with `upToDate` for two minutes. */
+const answerDelay = 3 * minute;
+
+/** A node's answer, or why there is none. */
+export type Answer = 'up-to-date' | 'outdated' | Blocker<'AGENT_TOO_OLD' | 'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
+
+/**
+ * Why a node that other pools select too does not obey this one. An agent that knows only one pool drops its report, and names the problem.
+ *
+ * @param node as the pool sees it
+ */
+export function overlapOn(node: Node, pool: InPlacePool, pools: readonly InPlacePool[]): Blocker<'POOL_OVERLAP'> | undefined {
+  const [found, report, name] = [pools.filter((each) => selectsNode(each, node)), hostReportOf(node), nameOf(node)];
+  const obeyed = withoutConflicts(found);
+  const names = (some: readonly InPlacePool[]): string => listed(some.map(nameOf).sort());
+  if (!obeyed.includes(pool)) {
+    const cause = `the pools ${names(found.filter((each) => !obeyed.includes(each)))} name different Kubernetes versions for ${name}`;
+    return blocked('POOL_OVERLAP', `${cause}, so they leave it alone`, { help: 'change their versions or selectors, or its labels' });
+  }
+  const isOld = report === undefined ? agentProblemsOf(node).some(({ code }) => code === 'SEVERAL_POOLS') : (report.agentLevel ?? 1) < 3;
+  return isOld && (report !== undefined || obeyed.length === found.length)
+    ? blocked('POOL_OVERLAP', `the pools ${names(found)} all select ${name}, and its agent obeys only one`, { help: 'upgrade the agent' })
+    : undefined;
+}
+
+interface Wanted {
+  readonly revision: string;
+  readonly kubernetesVersion: string | undefined;
+}
+
+/** When the node got its latest claim, if its agent has not seen that yet. A claim that was given back counts until the agent answers. */
+export function unheardSince(node: Node): number | undefined {
+  const [{ phase, marks: found }, heard] = [decodeNode(node), hostReportOf(node)?.heard];
+  const latest = found.claim === undefined ? (found.lastUpdate ?? '') : claimId(found.claim);
+  const hasBegun = found.claim !== undefined && (phase !== 'Draining' || hasOpenAttempt(found));
+  return heard === undefined || heard === latest || hasBegun
+    ? undefined
+    : Date.parse(latest.slice(latest.lastIndexOf('@') + 1)) || undefined;
+}
+
+export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, now: string): Answer {
+  const [name, report] = [nameOf(node), hostReportOf(node)];
+  if (report?.revision !== revision) return blocked('NO_REPORT', `the agent on ${name} has not said whether the node is up to date`);
+  // A report from the future would never expire.
+  if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
+    return blocked('NO_REPORT', `the agent on ${name} last reported at ${report.at}`, { help: 'check that it runs, and its clock' });
+  if (Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay || isUnanswered(node, now))
+    return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);
+  if (report.state === 'error') return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
+  if (report.state === 'outdated' || kubernetesVersion === undefined) return report.state;
+  const kubelet = node.status?.nodeInfo?.kubeletVersion ?? '';
+  const order = orderVersions(kubelet, kubernetesVersion);
+  if (order.ok && order.value === 0) return report.state;
+  const cause = `on ${name}, upToDate exits with 0, but the kubelet reports ${quoted(kubelet || 'no version')} instead of ${kubernetesVersion}`;
+  return Date.parse(now) - Date.parse(report.at) < kubeletDelay
+    ? blocked('NO_REPORT', cause, { help: 'wait for the kubelet' })
+    : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
+}
+
+/** Whether the kubelet has the pool's version (0), a later patch of it (1), or neither. */
+export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined {
+  const [kubelet, wanted] = [parseVersion(status?.nodeInfo?.kubeletVersion ?? ''), parseVersion(version)];
+  if (!kubelet.ok || !wanted.ok || kubelet.value.major !== wanted.value.major || kubelet.value.minor !== wanted.value.minor)
+    return undefined;
+  return kubelet.value.patch === wanted.value.patch ? 0 : kubelet.value.patch > wanted.value.patch ? 1 : undefined;
+}
+
+/** What a pool uses that the first agents do not know, each with the level of agent that it needs. */
+export function agentNeeds(
+  { upToDate, prepare = [], apply = [] }: Pick<InPlacePoolSpec, 'upToDate' | 'prepare' | 'apply'>,
+  policy: PoolPolicy = {},
+): readonly (readonly [string, number])[] {
+  function hasVariables(command: readonly string[]): boolean {
+    const script = scriptIndex(command);
+    return command.some((word, at) => at !== script && replaceVariables(word, () => '') !== word);
+  }
+  // Such an agent would take the whole policy for invalid, and so lose its timeout.
+  const isNew = ({ headers, body, notification, url, query }: Check): boolean =>
+    (headers ?? body ?? notification) !== undefined || /\$\((?!NODE\)|POOL\))/.test(`${url} ${query}`);
+  return [
+    ...Object.keys(policy).map((key) => [`${key} in spec.policy`, own<Key>(policyKeys, key)?.agentLevel ?? 1] as const),
+    ...(policy.updateTimeout !== undefined && [...(policy.checks ?? []), ...(policy.hooks ?? [])].some(isNew)
+      ? [['all fields and variables of the checks and hooks', 2] as const]
+      : []),
+    ...([upToDate, prepare, apply].some(hasVariables) ? [['variables in arguments', 4] as const] : []),
+  ].filter(([, level]) => level > 1);
+}
+
+/** Why a node must not start with the agent that it has. Only a report shows the agent's level. */
+export function oldAgentOn(node: Node, needs: ReturnType<typeof agentNeeds>): Blocker<'AGENT_TOO_OLD'> | undefined {
+  const report = needs.length === 0 ? undefined : hostReportOf(node);
+  const unknown = needs.flatMap(([what, level]) => (report !== undefined && level > (report.agentLevel ?? 1) ? what : []));
+  return unknown.length === 0 ? undefined : blocked('AGENT_TOO_OLD', `the agent on ${nameOf(node)} does not know ${listed(unknown)}`);
+}
+
+/** Whether the agent has run the commands for this target to their end. */
+export function hasRun(node: Node, target: string): boolean {
+  const { attempt } = readMarks(node);
+  return attempt?.target === target && attempt.ended !== undefined;
+}
+
+/**
+ * The target of the current round. A new round has canaries of its own. It begins when a node needs the update after the last round has
+ * ended, or needs it again while that round only waits for nodes that cannot start.
+ */
+export function targetOf(revision: string, record: NodesRecord | undefined, nodes: readonly Node[], outdated: readonly Node[]): string {
+  const claims = nodes.flatMap((node) => parseTarget(readMarks(node).claim?.target) ?? []);
+  // Another round would retry the nodes that have failed.
+  const stored = [parseTarget(record?.templateHash), ...claims].find((each) => each?.revision === revision);
+  if (stored === undefined) return formatTarget(revision, 1);
+  const target = formatTarget(revision, stored.round);
+  if (record === undefined || claims.length + Object.keys(record.selected).length > 0) return target;
+  const { tracked = [], canaries, soakedAt } = record.progress ?? noProgress;
+  const isProven = tracked.every(({ state }) => state === 'back') && (canaries.length === 0 || soakedAt !== undefined);
+  const isNew = outdated.some((node) => record.startedAt === undefined || (isProven && hasRun(node, target)));
+  return isNew ? formatTarget(revision, stored.round + 1) : target;
+}

@@ -1,0 +1,200 @@
+// Nodes that several InPlacePools select. The claim is the lock, and the pool that made it keeps the node until that has proved well.
+// Each pool reads the others' records, so that they stay within each other's limits and take turns.
+import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
+import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import { poolView } from '@gardener-inplace/node-state/agent';
+import { decodeNode, poolNamedIn, stagingOf } from '@gardener-inplace/node-state/internal';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { findCondition, isReady, lazy, listed, nameOf } from '../../objects/helpers.js';
+import { checkPolicy } from '../../policy/check.js';
+import { closedNames } from '../../core/gates/closing.js';
+import { limitOfPolicy } from '../../core/gates/limit.js';
+import { labelLimitBlocker } from '../../core/gates/neighbours.js';
+import { slotsOf } from '../../core/record/record.js';
+import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
+import { type NodesRecord, parseNodesRecord } from './driver.js';
+
+export const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
+
+export const setAsideOf = (pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes =>
+  setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress);
+
+/** What a pool has to do with a node, the strongest first. Only a `canary` is in service. */
+const uses = {
+  failed: 'has failed under',
+  claimed: 'is being updated by',
+  granted: 'is about to be updated by',
+  returning: 'is being returned to service by',
+  ill: 'is ill since its update by',
+  unwell: 'has not proved healthy to',
+  canary: 'is a canary of',
+} as const;
+
+type Use = keyof typeof uses;
+
+function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
+  const [name, record, all] = [nameOf(pool), recordOf(pool), [...nodes.values()]];
+  const { tracked = [], ill = {}, canaries = [], soakingSince, soakedAt, trial } = { ...record?.memory, ...record?.progress };
+  const unwell = new Set([...Object.keys(ill), ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : []))]);
+  const members = new Map(all.filter((node) => selectsNode(pool, node) || unwell.has(nameOf(node))).map((node) => [nameOf(node), node]));
+  const isProving = (soakingSince !== undefined && soakedAt === undefined) || (trial !== undefined && trial.outcome === undefined);
+  const used = new Map<string, Use>();
+  for (const each of isProving && pool.spec.paused !== true ? canaries : []) used.set(each, 'canary');
+  for (const each of tracked) if (each.state !== 'back') used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
+  for (const each of Object.keys(ill)) used.set(each, 'ill');
+  const slots = slotsOf(record, (each) => nodes.get(each), []);
+  for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) used.set(each, 'granted');
+  for (const [each, node] of members) {
+    const phase = poolNamedIn(annotationsOf(node)[marks.target]) === name ? decodeNode(node).phase : 'Idle';
+    if (holdsSlot(phase)) used.set(each, phase === 'Failed' ? 'failed' : 'claimed');
+  }
+  const checked = checkPolicy(pool.spec.policy ?? {});
+  const policy = checked.ok ? checked.value : {};
+  const limit = pool.spec.orchestrationType === 'Manual' ? (policy.manualMaximumParallel ?? Infinity) : limitOfPolicy(policy, members.size);
+  const { status, reason } = findCondition(pool, 'Complete') ?? {};
+  return {
+    ...{ name, members, used, policy, limit, ill: Object.keys(ill), setAside: setAsideOf(pool, all) },
+    ...{ isComplete: status === 'True', isManual: pool.spec.orchestrationType === 'Manual' },
+    untried: trial?.outcome === undefined ? canaries : [],
+    // An invalid pool no longer keeps its record.
+    queued: pool.spec.paused === true || reason === 'PoolInvalid' ? undefined : record?.queued,
+    down: lazy(() => [...members].filter(([, node]) => !isReady(node) || node.spec?.unschedulable === true).map(([each]) => each)),
+  };
+}
+
+type Sharer = ReturnType<typeof readPool>;
+
+/** `behind` are the pools whose running updates the node waits for. */
+type Hindrance = Blocker & { readonly behind?: readonly string[] };
+
+/** Whether a node comes back without a person. One that no pool uses is down. */
+const comesBack = (use: Use | undefined): boolean => use !== undefined && use !== 'failed' && use !== 'ill';
+
+const waitFor = (cause: string, isPlanned = true): Blocker =>
+  isPlanned
+    ? blocked('OTHER_POOL_BUSY', cause)
+    : blocked('OTHER_POOL_FIRST', cause, { help: 'retry or repair the nodes that are named, or set them aside' });
+
+/** Undefined if no other pool selects one of this pool's nodes. */
+export function sharingOf(
+  pool: InPlacePool,
+  others: readonly InPlacePool[],
+  nodes: readonly Node[],
+  selected: readonly Node[],
+  now: string,
+) {
+  const overlapping = others.filter((other) => selected.some((node) => selectsNode(other, node)));
+  if (overlapping.length === 0) return undefined;
+  const byName = new Map(nodes.map((node) => [nameOf(node), node]));
+  // A pool that has no node in common with this one may still use up the limit of a rival.
+  const [self, everyone] = [readPool(pool, byName, now), others.map((each) => readPool(each, byName, now))];
+  const rivals = everyone.filter((_, at) => overlapping.includes(others[at]!));
+  const rivalsOn = (name: string): readonly Sharer[] => rivals.filter(({ members }) => members.has(name));
+  const hasSlot = (name: string): boolean => ['granted', 'claimed', 'failed'].includes(self.used.get(name) ?? '');
+
+  /** The other pool that has the node. A pool's opinion of a node counts here only if it was the last to update it. */
+  function holderOf(name: string, among: readonly Sharer[] = rivals): { readonly pool: Sharer; readonly use: Use } | undefined {
+    const sharers = among.filter(({ members, used }) => used.has(name) && members.has(name));
+    const updater = sharers.length === 0 ? undefined : poolNamedIn(annotationsOf(byName.get(name)!)[marks.attempt]);
+    for (const use of Object.keys(uses) as Use[]) {
+      const isSlot = ['failed', 'claimed', 'granted', 'returning'].includes(use);
+      const found = sharers.find((each) => each.used.get(name) === use && (isSlot || each.name === updater));
+      if (found !== undefined) return { pool: found, use };
+    }
+    return undefined;
+  }
+
+  /** Who has which node out of service. A node that no longer exists may have been in any that shares nodes with its own. */
+  const awayUnder = (among: readonly Sharer[], { members, setAside }: Sharer) =>
+    new Map(
+      among.flatMap((by) =>
+        [...by.used]
+          .filter(
+            ([name, use]) =>
+              use !== 'canary' && (members.has(name) || (!byName.has(name) && overlapping.some((each) => nameOf(each) === by.name))),
+          )
+          .filter(([name]) => ![setAside, self.setAside, by.setAside].some((aside) => isLeftOut(aside, name)))
+          .map(([name]) => [name, by] as const),
+      ),
+    );
+
+  /** The limit of a pool that is complete, or may start no node, binds no other: it says how fast that pool's own updates may go. */
+  function limitsFor(among: readonly Sharer[]) {
+    return [self, ...rivals.filter(({ isComplete, limit }) => !isComplete && limit > 0)].map((of) => {
+      const [taken, down] = [awayUnder(among, of), of === self ? [] : of.down()];
+      const base = [...taken.keys(), ...down.filter((name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name))];
+      return (name: string, away: readonly string[]): Hindrance | undefined => {
+        if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) return undefined;
+        const names = [...new Set([...base, ...away.filter((each) => of === self || of.members.has(each))])].sort();
+        const perLabel = labelLimitBlocker(of.policy, byName.get(name)!, new Map(names.map((each) => [each, byName.get(each)])));
+        if (names.length < of.limit && perLabel === undefined) return undefined;
+        const pools = names.map((each) => taken.get(each) ?? (hasSlot(each) || !of.down().includes(each) ? self : undefined));
+        const working = pools.filter((by, at) => comesBack(by && (by.used.get(names[at]!) ?? 'granted')));
+        const behind = working.flatMap((by) => (by === self ? [] : by!.name));
+        const users = names.map((each, at) => `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`);
+        const cause = `the limit of ${of.limit} in pool ${of.name} is used up by ${listed(users, 5)}`;
+        return { ...waitFor(names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause, working.length > 0), behind };
+      };
+    });
+  }
+
+  /** A pool that has waited longer goes first if we are in its way, or if the slot that it waits for has come free. */
+  const keyOf = ({ queued, name }: Sharer): string => `${queued?.since ?? '~'} ${name}`;
+  const isIdle = (name: string): boolean =>
+    [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every((use) => use === 'canary');
+  const ahead = rivals.filter((each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true);
+
+  function gateAmong(among: readonly Sharer[]) {
+    const limits = limitsFor(among);
+    const ill = among.flatMap((by) => by.ill.flatMap((name) => (self.members.has(name) && !self.setAside.has(name) ? { name, by } : [])));
+    return (name: string, away: readonly string[]): Hindrance | undefined => {
+      const { pool: by, use } = holderOf(name, among) ?? {};
+      if (by !== undefined) return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
+      const chosen = rivalsOn(name).find((each) => each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor]);
+      if (self.isManual && chosen !== undefined) return waitFor(`${name} is selected for pool ${chosen.name}`);
+      // Only another update helps a node that is unwell.
+      if (['ill', 'unwell'].includes(self.used.get(name) ?? '') || ill.some((each) => each.name === name)) return undefined;
+      const first = ill.find((each) => !self.ill.includes(each.name));
+      if (first !== undefined) return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
+      for (const limit of limits) {
+        const found = limit(name, away);
+        if (found !== undefined) return found;
+      }
+      // The next drain may be the canaries' trial, which needs them in service.
+      const lent = hasSlot(name) ? undefined : self.untried.find((each) => awayUnder(among, self).has(each));
+      if (lent !== undefined) return waitFor(`its canary ${lent} is with another pool`, comesBack(holderOf(lent, among)?.use));
+      const isPreparing = (each: Sharer): boolean => stagingOf(poolView(byName.get(name)!, each.name).node).report?.state === 'staging';
+      const preparing = rivalsOn(name).find(isPreparing);
+      if (preparing !== undefined) return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
+      const next = hasSlot(name) ? undefined : ahead.find(({ members }) => members.has(name));
+      return next && { ...waitFor(`pool ${next.name} has waited longer for a slot`), behind: self.queued?.behind ?? [] };
+    };
+  }
+
+  const hindranceOf = gateAmong(everyone);
+  // If two pools have stored slots at the same time, the one with the later name withdraws.
+  const yielding = (each: Sharer): Sharer => ({
+    ...each,
+    used: new Map([...each.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
+  });
+  const inTie = lazy(() => gateAmong(everyone.map((each) => (each.name > self.name ? yielding(each) : each))));
+  return {
+    rivalsOn,
+    hindranceOf,
+    gate: (name: string, away: readonly string[]) => (self.used.get(name) === 'granted' ? inTie() : hindranceOf)(name, away),
+    /** A slot of our own lasts until the other pool has claimed the node. */
+    useOf(name: string): Use | undefined {
+      const use = holderOf(name)?.use;
+      return hasSlot(name) && use !== 'claimed' && use !== 'failed' ? undefined : use;
+    },
+    /** Whether one of these pools cannot go on until the node is back. */
+    holdsUp: (name: string, pools: ReadonlySet<string>): boolean =>
+      everyone.some((each) => pools.has(each.name) && (each.members.has(name) || each.queued?.behind.includes(self.name) === true)),
+    /** The entry for the record, given the nodes that wait and those that are away. */
+    queuedFor(waiting: readonly string[], away: readonly string[]): NodesRecord['queued'] {
+      const behind = [...new Set(waiting.flatMap((name) => hindranceOf(name, away)?.behind ?? []))].sort();
+      return behind.length === 0 ? undefined : { since: self.queued?.since ?? now, behind };
+    },
+  };
+}

@@ -1,0 +1,108 @@
+// Where a pool of nodes without Machines stands: what each node waits for, and whether the rollout is complete.
+import type { Node } from '@gardener-inplace/api';
+import { isAtWork } from '@gardener-inplace/node-state/internal';
+import { isClosedBy } from '../../node/closed.js';
+import { readyMarkSince } from '../../node/other-programs.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { lazy, listed, nameOf } from '../../objects/helpers.js';
+import { refusedWrites } from '../../objects/reasons.js';
+import { policyWarnings } from '../../policy/policy.js';
+import type { RolloutNode } from '../../core/node.js';
+import { isLeftOut } from '../../core/record/set-aside.js';
+import { evidenceOf } from '../../core/status/evidence.js';
+import { notesOn, phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
+import { closedWarnings, lastingSilence, nodeReport, setAsideWarnings } from '../../core/status/report.js';
+import { judgePool, withNode } from '../../core/status/status.js';
+import { type Line, lineOf, lostLines, type StatusInput, unwritableNodes } from '../../core/status/wait.js';
+import type { UpdateContext } from '../../core/steps/driver.js';
+import { selectNodes } from '../../core/steps/select.js';
+import type { RolloutContext } from '../../core/types.js';
+import type { NodesPlan } from './types.js';
+
+/** The nodes that left the pool and still have our marks. */
+export type Leavers = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
+
+/** What an InPlacePool adds. */
+interface Remarks extends Pick<StatusInput, 'alarm' | 'isPlanned' | 'isEdited'> {
+  /** Why a node is neither updated nor about to be, whatever the core makes of it. */
+  readonly doubtAbout: (each: RolloutNode) => Blocker | undefined;
+  /** Nodes that the pool selects and leaves alone, each with the reason. */
+  readonly leftAlone: readonly (readonly [Node, Blocker])[];
+  readonly whenEmpty: Blocker;
+}
+
+/** A wrong label selector must not look like a finished rollout. */
+const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check which nodes you pass as "nodes"' });
+
+/** A caller that stops at the end of the rollout would leave these nodes cordoned. */
+const notGivenBack = (left: Leavers): Blocker =>
+  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`, {
+    help: 'if this lasts, check the log of its agent, or set the node aside',
+  });
+
+/** No step fails a node that has left the pool. */
+const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): boolean =>
+  isAtWork(each) && !(Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <= policy.updateTimeoutMilliseconds);
+
+/** The selection of a plan, the status that follows from it, and the report, which is computed when it is asked for. */
+export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remarks) {
+  const { nodes, setAside, podsOn, driver, policy } = rollout;
+  const selection = selectNodes(rollout, driver.unreadable === undefined);
+  const starts = rollout.starts();
+  const stop = selectionStop(rollout)?.blocker;
+  const members = nodes.map((each) => {
+    const doubt = remarks?.doubtAbout(each);
+    const reason = () => driver.unreadable ?? recordedReason(rollout, starts, each.name, each) ?? doubt ?? phaseReason(rollout, each, stop);
+    return lineOf(each, reason, doubt);
+  });
+  const leftAlone = new Map(remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]));
+  const others = [...leftAlone].map(([name, { doubt }]): Line => ({ name, phase: 'Idle', state: 'waiting', reason: () => doubt, doubt }));
+  const lines = [...members, ...others, ...lostLines(starts, nodes)];
+  const awaited = left.filter((each) => !isAtWork(each) || !isLeftOut(setAside, nameOf(each.node)));
+  const overdue = awaited.filter((each) => isOverdue(rollout, each));
+  const [refusing] = awaited.flatMap(({ node }) => {
+    const refused = refusedWrites(unwritableNodes(rollout), nameOf(node));
+    return refused === undefined ? [] : withNode(refused, nameOf(node));
+  });
+  const isLeaverAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork);
+  const judged = judgePool(rollout, {
+    lines,
+    starts,
+    stop: isLeaverAtWork ? notGivenBack(awaited) : stop,
+    starting: selection.grants.map(({ node }) => node.name),
+    unfinished: awaited.length > 0 ? notGivenBack(awaited) : nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined,
+    chore: awaited.length === 0 || awaited.some(isAtWork) ? undefined : (refusing ?? notGivenBack(awaited)),
+    alarm: remarks?.alarm ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
+    isPlanned: isLeaverAtWork || remarks?.isPlanned === true,
+    isEdited: remarks?.isEdited === true,
+  });
+  const report = lazy((): Pick<NodesPlan, 'nodes' | 'warnings'> => {
+    const evidence = evidenceOf(rollout.cluster);
+    const reports = lines.map(({ name, phase, reason, member, doubt }) => {
+      const [notes, pods] = member ? [notesOn(rollout, member), podsOn(name)] : [[], []];
+      const isUpdated = member?.isUpdated === true && phase === 'Idle' && !starts.verdicts.has(name) && doubt === undefined;
+      const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
+      return nodeReport(node, { machine: '', phase, isUpdated, blocker: reason(), notes, pods }, member && evidence);
+    });
+    const { manualMaximumParallel: _, ...ofManualPool } = policy;
+    return {
+      nodes: reports.sort((a, b) => (a.node < b.node ? -1 : 1)),
+      warnings: [
+        ...lastingSilence(rollout),
+        ...(starts.warnings ?? []),
+        // The caller is running, so its own taints are not left over.
+        ...closedWarnings(nodes.filter(({ node }) => !isClosedBy(node, policy.owner))),
+        ...(rollout.isAuto
+          ? policyWarnings(policy, 'nodes')
+          : [...policyWarnings(ofManualPool, 'nodes'), ...policyWarnings(policy, 'by-hand')]),
+        ...setAsideWarnings(
+          setAside,
+          nodes.map(({ name }) => name),
+        ),
+      ],
+    };
+  });
+  return { ...judged, selection, isEmpty: lines.length === 0, report };
+}
+
+export type Summary = ReturnType<typeof summaryOf>;

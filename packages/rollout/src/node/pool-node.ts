@@ -1,0 +1,78 @@
+import type { Node, Pod } from '@gardener-inplace/api';
+import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
+import { decodeNode } from '@gardener-inplace/node-state/internal';
+import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
+import { conductedSince } from './other-programs.js';
+import { lastUpdateTimes } from './history.js';
+import { startingTaint } from './taints.js';
+
+/** Why a node counts as unavailable. `starting`: a startup taint such as `critical-components-not-ready` still keeps pods off. */
+export type AwayReason = 'failed' | 'updating' | 'selected' | 'not-ready' | 'cordoned' | 'starting';
+
+/** The state of one node, read from the Node object alone. */
+export interface PoolNode {
+  readonly name: string;
+  /** Empty if the node has no zone label. */
+  readonly zone: string;
+  readonly node: Node;
+  readonly pods: readonly Pod[];
+  readonly marks: NodeMarks;
+  readonly phase: Phase;
+  readonly isReady: boolean;
+  /** Why the node is unavailable, whatever caused it. Undefined if it is available. */
+  readonly away: AwayReason | undefined;
+  /** The agent reported a failure. Timeouts are recorded on the Machine only, so they do not show here. */
+  readonly isFailed: boolean;
+  /** The node was updated and is back in service. The update may belong to an earlier rollout: compare `updatedAt`. */
+  readonly isFinished: boolean;
+  /** When its last successful update ended, RFC 3339. Undefined while another update is pending. */
+  readonly updatedAt: string | undefined;
+  /** It is labelled as selected but is not a candidate, so it will be drained as soon as the next rollout begins. */
+  readonly hasStraySelection: boolean;
+}
+
+export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
+  const { phase: labelled, marks: found } = decodeNode(node);
+  const phase = holdsSlot(labelled) ? labelled : (phaseByCondition(found) ?? (conductedSince(node) === undefined ? labelled : 'Draining'));
+  const away = awayReason(node, phase, found);
+  const updatedAt = phase === 'Idle' ? lastSuccess(found) : undefined;
+  return {
+    name: nameOf(node),
+    zone: zoneOf(node),
+    node,
+    pods,
+    marks: found,
+    phase,
+    isReady: isReady(node),
+    away,
+    isFailed: phase === 'Failed',
+    isFinished: updatedAt !== undefined && away === undefined,
+    updatedAt,
+    hasStraySelection: phase === 'Idle' && found.selected,
+  };
+}
+
+/** Removing the labels does not stop an update: the machine controller and the agent go by the condition (`inPlaceUpdate`, machine_util.go). */
+function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | undefined {
+  if (reason === 'SelectedForUpdate' || reason === 'DrainSuccessful') return 'Draining';
+  if (reason === 'UpdateSuccessful') return candidate && results.includes('successful') ? 'Succeeded' : undefined;
+  if (reason !== 'ReadyForUpdate' && reason !== 'UpdateFailed') return undefined;
+  if (results.length > 0) return results.includes('failed') ? 'Failed' : 'Succeeded';
+  return reason === 'ReadyForUpdate' ? 'Ready' : 'Failed';
+}
+
+function awayReason(node: Node, phase: Phase, { selected, cordoned }: NodeMarks): AwayReason | undefined {
+  if (phase === 'Failed') return 'failed';
+  if (holdsSlot(phase)) return 'updating';
+  if (selected) return 'selected';
+  if (!isReady(node)) return 'not-ready';
+  if (cordoned) return 'cordoned';
+  return startingTaint(node) === undefined ? undefined : 'starting';
+}
+
+/** The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time. */
+function lastSuccess(found: NodeMarks): string | undefined {
+  if (found.reason !== undefined) return found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined;
+  const times = lastUpdateTimes(found);
+  return times !== undefined && times.ended > times.begun ? found.attempt?.ended : undefined;
+}

@@ -1,0 +1,6 @@
+// For pools without Machines: InPlacePools, and the Lease of `runNodeRollout`.
+
+export { planOrphanedNodes } from './drivers/nodes/orphans.js';
+export { planInPlacePool } from './drivers/nodes/plan-pool.js';
+export type { InPlacePoolPlan, InPlacePoolSnapshot } from './drivers/nodes/types.js';
+export { describeNodesLease, type LeasedPool, readNodesLease } from './public/nodes-lease.js';

@@ -1,0 +1,98 @@
+import {
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type MachineTemplate,
+  type Node,
+  type ObjectMeta,
+  type Pod,
+  type PodDisruptionBudget,
+  toPlain,
+} from '@gardener-inplace/api';
+import type { CheckedObject, ObjectInput } from '@gardener-inplace/node-state';
+import { checkedAs, readableMetadata, readAs, readingOf } from '@gardener-inplace/node-state/internal';
+import { shapes, template } from './shapes.js';
+
+/** A part of an object that has the wrong type and was left out. */
+export interface Unreadable {
+  /** The object, as `kind/name`. */
+  readonly object: string;
+  /** Where in the object, for example `status.conditions[0].type`. */
+  readonly path: string;
+  /** What was expected and what was found. */
+  readonly detail: string;
+}
+
+/** The kinds that a snapshot holds. */
+export interface Kinds {
+  readonly MachineDeployment: MachineDeployment;
+  readonly MachineSet: MachineSet;
+  readonly Machine: Machine;
+  readonly Node: Node;
+  readonly Pod: Pod;
+  readonly PodDisruptionBudget: PodDisruptionBudget;
+}
+
+/**
+ * Checks one object, for example when an informer delivers it. `readSnapshot` accepts the result in place of the object and does not
+ * check it again. Do not modify the object afterwards.
+ *
+ * @example informer.on('update', (node) => nodes.set(node.metadata.name, readObject('Node', node)));
+ */
+export function readObject<Kind extends keyof Kinds>(kind: Kind, found: ObjectInput<Kinds[Kind]>): CheckedObject<Kinds[Kind]> {
+  if (!Object.hasOwn(shapes, kind)) throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
+  const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], found);
+  return { value, problems, metadata: value?.metadata ?? readableMetadata(found), [checkedAs]: kind };
+}
+
+/** The readable objects of a list, and what was left out. `name` is how a message refers to the list. */
+export function readList<Kind extends keyof Kinds>(
+  kind: Kind,
+  found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
+  name: string = kind,
+): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
+  if (!Array.isArray(found)) return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
+  const objects: Kinds[Kind][] = [];
+  const unreadable: Unreadable[] = [];
+  for (let index = 0; index < found.length; index += 1) {
+    const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], found[index]);
+    if (value !== undefined) objects.push(value);
+    if (problems.length === 0) continue;
+    const object = `${kind}/${readableMetadata(found[index]).name ?? index}`;
+    for (const problem of problems) unreadable.push({ object, ...problem });
+  }
+  return { objects, unreadable };
+}
+
+/** For exported functions that take single objects: an object that cannot be read at all counts as an empty one. */
+const readableOr =
+  <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
+  (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
+    readingOf<Kinds[Kind]>(kind, shapes[kind], found).value ?? { ...empty, metadata: readableMetadata(found) };
+
+const emptyTemplate: MachineTemplate = { spec: { class: {} } };
+
+export const readablePod = readableOr('Pod', {});
+export const readableBudget = readableOr('PodDisruptionBudget', {});
+export const readableMachine = readableOr('Machine', { spec: { class: {} } });
+export const readableSet = readableOr('MachineSet', { spec: {} });
+export const readableDeployment = readableOr('MachineDeployment', { spec: { template: emptyTemplate } });
+export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
+  readAs<MachineTemplate>(found, template).value ?? emptyTemplate;
+
+/** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
+export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | undefined): readonly T[] =>
+  Array.isArray(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];
+
+type Named = { readonly metadata?: ObjectMeta };
+
+const compare = (a = '', b = ''): number => (a === b ? 0 : a < b ? -1 : 1);
+const byNamespaceAndName = ({ metadata: a }: Named, { metadata: b }: Named): number =>
+  compare(a?.namespace, b?.namespace) || compare(a?.name, b?.name);
+
+/** Sorted as the API server lists them. A cache has another order, and that must not change a plan. */
+export const inOrder = <T extends Named>(objects: readonly T[]): readonly T[] =>
+  objects.every((each, index) => index === 0 || byNamespaceAndName(objects[index - 1]!, each) <= 0)
+    ? objects
+    : objects.toSorted(byNamespaceAndName);

@@ -1,0 +1,30 @@
+import { durationMilliseconds } from '@gardener-inplace/api';
+
+// Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as if that clock showed UTC.
+
+export const minute = 60_000;
+
+export const day = 24 * 60 * minute;
+
+/** A span of time in RFC 3339. The end is exclusive. */
+export interface Interval {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** RFC 3339. Milliseconds are left out if they are 0. */
+export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
+
+const lastTime = 8.64e15;
+
+/** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */
+export const isoTime = (milliseconds: number): string => new Date(Math.min(milliseconds, lastTime)).toISOString();
+
+/** Whether a duration is set and valid. */
+export const isTimeoutStated = (stated: string | undefined): boolean => stated !== undefined && durationMilliseconds(stated).ok;
+
+/** A duration in milliseconds, or the fallback if it is missing or malformed. */
+export const timeoutOf = (stated: string | undefined, fallback: number): number => {
+  const parsed = stated === undefined ? undefined : durationMilliseconds(stated);
+  return parsed?.ok ? parsed.value : fallback;
+};

@@ -1,0 +1,108 @@
+// The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
+import {
+  type Input,
+  type InputOptions,
+  type Machine,
+  type Node,
+  type Pod,
+  type PodDisruptionBudget,
+  requireOptions,
+  requireTimestamp,
+  toPlain,
+} from '@gardener-inplace/api';
+import type { ObjectInput } from '@gardener-inplace/node-state';
+import { readableNode } from '@gardener-inplace/node-state/internal';
+import * as budgetRules from '../drain/budgets.js';
+import * as force from '../drain/force.js';
+import * as plan from '../drain/plan.js';
+import { selectedPods } from '../policy/pod-selector.js';
+import * as podRules from '../drain/pods.js';
+import * as volumes from '../drain/volumes.js';
+import { isDrainForced } from '../drivers/machines/context.js';
+import { readableBudget, readableMachine, readablePod } from '../objects/read.js';
+
+type Pods = readonly ObjectInput<Pod>[];
+type Budget = ObjectInput<PodDisruptionBudget>;
+
+function timestampOf(time: string | Date | undefined): string | undefined {
+  const plain = toPlain<unknown>(time);
+  return typeof plain === 'string' ? plain : undefined;
+}
+
+/**
+ * Why a pod may stay on its node during the update. Undefined if it must leave.
+ *
+ * @param cordonedSince if given, pods that tolerate the cordon and were created after it may stay.
+ */
+export const staysBecause = (pod: ObjectInput<Pod>, cordonedSince?: string | Date): podRules.StayReason | undefined =>
+  podRules.staysBecause(readablePod(pod), timestampOf(cordonedSince));
+
+/**
+ * The pods that must leave a node before its update, including terminating ones. Highest priority first, then by namespace and name.
+ *
+ * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left out.
+ * @param podSelector if given, only pods that it selects, as for the policy's `drainPodSelector`.
+ */
+export const podsToDrain = (pods: Pods, cordonedSince?: string | Date, podSelector?: string): readonly Pod[] =>
+  podRules.podsToDrain(
+    selectedPods(pods.map(readablePod), typeof podSelector === 'string' ? podSelector : undefined),
+    timestampOf(cordonedSince),
+  );
+
+/** Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
+export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean => budgetRules.covers(readableBudget(budget), readablePod(pod));
+
+/** Whether a disruption budget allows no eviction even though all its pods are healthy, so that waiting does not help. */
+export const isImpossible = (budget: Budget): boolean => budgetRules.isImpossible(readableBudget(budget));
+
+/** The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports these too, with a remedy. */
+export const drainBlockers = (pods: Pods, budgets: readonly Budget[]): readonly budgetRules.DrainBlocker[] =>
+  budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
+
+/** What `forceReason` needs to know about a node and its drain. */
+export interface ForceInput extends Omit<force.ForceFacts, 'isRequested'> {
+  readonly machine: Machine;
+}
+
+/**
+ * Why a drain deletes pods instead of evicting them: a user asked for it, the drain timed out, or the node has been unhealthy for five
+ * minutes. An unreachable node is forced only on request. Undefined if the drain is not forced.
+ */
+export function forceReason(input: Input<ForceInput>): force.ForceReason | undefined {
+  requireOptions('forceReason', input, ['timeoutMilliseconds', 'isMeltdown'], ['machine', 'node', 'since']);
+  const now = requireTimestamp(input.now, 'forceReason: now');
+  const since = timestampOf(input.since) ?? now;
+  return force.forceReason({
+    ...input,
+    isRequested: isDrainForced(readableMachine(input.machine)),
+    node: readableNode(input.node),
+    since,
+    now,
+  });
+}
+
+/**
+ * The next step of a drain: which pods to evict, which to delete and which to wait for. `planPool` calls this for you. To see what a drain
+ * would do before it starts, use `checkDrain`.
+ */
+export function planDrain(options: InputOptions<plan.DrainInput, 'pods' | 'evictions' | 'now' | 'time'>): plan.DrainPlan {
+  requireOptions('planDrain', options, ['pods', 'evictions', 'limits', 'maximumParallel']);
+  const { pods, ...rest } = options;
+  const now = requireTimestamp(options.now, 'planDrain: now');
+  return plan.planDrain({ ...toPlain<Omit<plan.DrainInput, 'pods'>>(rest), pods: pods.map(readablePod), now });
+}
+
+/**
+ * By pod, the PersistentVolumeClaims that no other pod in the list uses. A shared volume is not detached when one pod leaves.
+ *
+ * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
+ */
+export const exclusiveClaims = (pods: Pods): ReadonlyMap<string, readonly string[]> => volumes.exclusiveClaims(pods.map(readablePod));
+
+/**
+ * Volumes that are still attached to a node although none of its pods uses them.
+ *
+ * @param attachedNames by claim (`namespace/name`), the volume's name in the node's `status.volumesAttached`.
+ */
+export const leftAttached = (node: ObjectInput<Node>, pods: Pods, attachedNames: Readonly<Record<string, string>>): readonly string[] =>
+  volumes.leftAttached(readableNode(node), pods.map(readablePod), attachedNames);

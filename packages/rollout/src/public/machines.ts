@@ -1,0 +1,111 @@
+// The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
+import {
+  type Input,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  type MachineTemplate,
+  type Node,
+  requireOptions,
+  requireTimestamp,
+} from '@gardener-inplace/api';
+import type { ObjectInput } from '@gardener-inplace/node-state';
+import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import * as deletion from '../drivers/machines/deletion-order.js';
+import * as health from '../drivers/machines/health.js';
+import * as preserved from '../drivers/machines/preserved.js';
+import * as record from '../drivers/machines/record.js';
+import * as template from '../drivers/machines/template.js';
+import { plainList, readableDeployment, readableMachine, readableSet, readableTemplate } from '../objects/read.js';
+import * as view from '../drivers/machines/view.js';
+import type { PoolRecord } from '../core/record/record.js';
+
+type Deployment = ObjectInput<MachineDeployment>;
+
+/** Whether a node is ready and has none of the conditions listed in its machine's `nodeConditions`. */
+export const isHealthy = (machine: ObjectInput<Machine>, node: ObjectInput<Node> | undefined): boolean =>
+  health.isHealthy(readableMachine(machine), readableNode(node ?? {}));
+
+/**
+ * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
+ * turns `Unknown`. One whose update failed, or that stayed `Unknown`, turns `Failed` and is replaced: one at a time, and none during a
+ * meltdown.
+ */
+export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerdict | undefined {
+  requireOptions('judgeHealth', input, ['healthTimeoutMilliseconds', 'machines', 'missing', 'isMeltdown'], ['machine', 'node']);
+  return health.judgeHealth({
+    ...input,
+    now: requireTimestamp(input.now, 'judgeHealth: now'),
+    machine: readableMachine(input.machine),
+    node: readableNode(input.node ?? {}),
+    machines: input.machines.filter((other) => other !== input.machine).map(readableMachine),
+  });
+}
+
+/** Whether a machine is kept for inspection: its `preserveExpiryTime` has not passed yet. */
+export const isPreserved = (machine: Input<Machine>, now: string | Date): boolean =>
+  preserved.isPreserved(readableMachine({ spec: { class: {} }, status: machine?.status }), requireTimestamp(now, 'isPreserved: now'));
+
+/**
+ * Sorts machines in the order in which a scale-down deletes them: not preserved, chosen by the cluster autoscaler, lowest priority, marked
+ * for deletion first, least healthy, oldest. Machines that are being updated come last; those that just changed sets are left out.
+ *
+ * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none were chosen.
+ */
+export function deletionOrder(machines: readonly Input<Machine>[], time: string | Date, deployment?: Deployment): readonly Machine[] {
+  const now = requireTimestamp(time, 'deletionOrder: now');
+  const originals = new Map(plainList<Machine>('Machine', machines).map((machine) => [readableMachine(machine), machine]));
+  const chosenBy = deployment === undefined ? undefined : readableDeployment(deployment);
+  return deletion.deletionOrder([...originals.keys()], now, chosenBy).map((machine) => originals.get(machine)!);
+}
+
+/** The name of a deployment's worker pool: the pool label of the deployment or its template, or else its own name. */
+export function poolNameOf(deployment: Input<MachineDeployment>): string {
+  // Only the labels are read, so that a deployment with an unreadable spec still belongs to its pool.
+  const spec = { template: { metadata: readableMetadata(deployment?.spec?.template), spec: { class: {} } } };
+  return template.poolNameOf({ metadata: readableMetadata(deployment), spec });
+}
+
+/** Whether two templates differ only in fields that are copied to existing machines and start no update. */
+export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTemplate>): boolean =>
+  template.isSameTemplate(readableTemplate(a), readableTemplate(b));
+
+/** The hash of a deployment's current template. */
+export const templateHashOf = (deployment: Deployment): string => template.templateHashOf(readableDeployment(deployment));
+
+/** The name of the MachineSet for a deployment's current template. */
+export const setNameOf = (deployment: Deployment): string => template.setNameOf(readableDeployment(deployment));
+
+/** The name of a set's nth machine. It is deterministic, so a repeated create fails instead of making a second machine. */
+export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): string => template.machineNameOf(readableSet(set), ordinal);
+
+/** The template hash of a MachineSet. */
+export const hashOfSet = (set: ObjectInput<MachineSet>): string => template.hashOfSet(readableSet(set));
+
+/** The deployment that holds the pool record: the first by name among those that are not being deleted. */
+export function recordHolder(deployments: readonly Input<MachineDeployment>[]): MachineDeployment | undefined {
+  const originals = plainList<MachineDeployment>('MachineDeployment', deployments);
+  const checked = originals.map(readableDeployment);
+  const holder = record.recordHolder(checked);
+  return holder && originals[checked.indexOf(holder)];
+}
+
+/** Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use `poolRecordOf`. */
+export const readRecord = (deployment: Deployment): PoolRecord | undefined => record.readRecord(readableDeployment(deployment));
+
+/** Merges the records of a pool's deployments. If two name the same node, the current holder's entry wins. */
+export const poolRecordOf = (deployments: readonly Deployment[]): PoolRecord | undefined =>
+  record.poolRecordOf(deployments.map(readableDeployment));
+
+/** The nodes named in a pool's records. Include them in its snapshot even if their machines have left the pool. */
+export const recordedNodes = (deployments: readonly Deployment[]): readonly string[] =>
+  record.recordedNodes(deployments.map(readableDeployment));
+
+/**
+ * Whether a node is being updated and will return without help, so that other drains may wait for it. A failed node will not. Use it to
+ * fill `awayElsewhere` of a snapshot.
+ *
+ * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
+ */
+export const isAwayForUpdate = (node: ObjectInput<Node>, machine?: ObjectInput<Machine>): boolean =>
+  view.isAwayForUpdate(readableNode(node), machine && readableMachine(machine));

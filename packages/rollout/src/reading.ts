@@ -1,0 +1,7 @@
+// For reading a large cluster: check each object once, keep little of a pod, and fetch only what a plan needs.
+
+export { createPodReader, type PodReaderOptions } from './drain/pod-reader.js';
+export { trimPod } from './drain/trim-pod.js';
+export { readObject } from './objects/read.js';
+export { awaitedWorkloads, evictedWorkloads } from './public/rollouts.js';
+export { type PodQuery, type PodQuestion, type PodSource, readNeededPods } from './reading/needed-pods.js';

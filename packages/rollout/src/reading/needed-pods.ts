@@ -1,0 +1,152 @@
+import { type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { readableNode } from '@gardener-inplace/node-state/internal';
+import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
+import { indexPods } from '../drain/disruptions.js';
+import { doNotDisturbMark, staysBecause } from '../drain/pods.js';
+import { lastUpdateTimes, refusalOf } from '../node/history.js';
+import { holdBlocker } from '../node/hold.js';
+import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
+import { readableBudget } from '../objects/read.js';
+import { day } from '../objects/time.js';
+import { crashedWithin, symptomOf } from '../core/observe/pods.js';
+import { ownerOf } from '../core/observe/workloads.js';
+import type { RolloutProgress } from '../core/record/progress.js';
+import { PodLists, type PodSource } from './pod-lists.js';
+import { type Objects, type Pool, poolsOf } from './pools.js';
+import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
+
+export type { PodQuery, PodSource } from './pod-lists.js';
+
+/** What pods are needed for. */
+export interface PodQuestion {
+  /**
+   * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`: their `notes` and `evacuations` too.
+   * `drains`: the result of `checkDrain`.
+   */
+  readonly about: 'reasons' | 'reports' | 'drains';
+  /** The name of a pool, or else of a node. Default: every pool, and for `drains` every node. */
+  readonly subject?: string | undefined;
+  /** The current time. */
+  readonly now: string | Date;
+}
+
+/**
+ * Reads the pods that a question needs, which in a large cluster are a small part of all. The answer about the subject is the same as with
+ * all pods, with one exception under `reasons`: more than a day after its pool was updated, a node on which nothing starts is found only
+ * if a pod is pending there. Do not plan with the result.
+ *
+ * @example const pods = await readNeededPods(objects, { about: 'reports', subject: 'worker-1', now: new Date() }, source);
+ */
+export async function readNeededPods(objects: Objects, question: PodQuestion, source: PodSource): Promise<readonly Pod[]> {
+  requireOptions('readNeededPods', objects, ['deployments', 'machineSets', 'machines', 'nodes', 'budgets']);
+  requireOptions('readNeededPods', question, ['about', 'now']);
+  const { about, subject } = question;
+  const now = requireTimestamp(question.now, 'readNeededPods: now');
+  const nodes = objects.nodes.map((node) => poolNodeOf(readableNode(node)));
+  const budgets = (objects.budgets ?? []).map(readableBudget);
+  const lists = new PodLists(source, nodes.length);
+  const pools = poolsOf(objects, nodes, now);
+  const named = pools.filter(({ name }) => name === (subject ?? name));
+  const node = named.length > 0 ? undefined : nodes.find(({ name }) => name === subject);
+  const shown = node === undefined ? named : pools.filter(({ members }) => members.some(({ name }) => name === subject));
+  const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
+  const podsOn = (some: readonly PoolNode[]): readonly Pod[] => (lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods)));
+
+  const needsReplicas = about === 'drains' || (about === 'reports' && shown.some(({ isDriven }) => !isDriven));
+  if (needsReplicas) await lists.expectListsFor(members.length);
+  if (about === 'drains') {
+    await (subject === undefined ? lists.readAll() : lists.readNodes(namesOf(members)));
+    await readBudgetsOf(lists, podsOn(members), budgets, false);
+    await readReplicasOf(lists, podsOn(members));
+    await readJobsOf(lists, podsOn(members));
+    return lists.pods;
+  }
+
+  const rolling = shown.filter(({ pending, progress }) => pending.length + progress.length > 0);
+  const progress = rolling.flatMap((pool) => pool.progress);
+  // Drains in other pools use the same budgets.
+  const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
+  const described =
+    about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
+  const proving = rolling.flatMap((pool) => [
+    ...updatedWithin(pool, day, now),
+    ...pool.members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (updatedAt ?? marks.lastUpdate)),
+  ]);
+  // A control plane node waits for the etcd and kube-apiserver pods of the others.
+  const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
+  const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
+  // Whether the obstacle of a node that was given back has changed depends on the pods of the whole pool.
+  const setBack = rolling.flatMap((pool) => (pool.members.some((each) => refusalOf(each.node)) ? pool.members : []));
+  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers, ...setBack]), ...progress.flatMap(judgedIn)]);
+  // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried by the first node that has pods.
+  const isCompared = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
+  const judged = new Set([...namesOf(proving), ...progress.flatMap(judgedIn)]);
+  const isTrialDue = progress.some(({ canaries, trial }) => canaries.length > 0 && trial?.outcome === undefined);
+  if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
+    await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
+  await readWorkloads(
+    lists,
+    podsOn(nodes.filter(({ name }) => judged.has(name)))
+      .filter((pod) => isCompared(pod) && !staysBecause(pod))
+      .map(ownerOf),
+  );
+  for (const each of progress) await readEvicted(lists, each);
+  if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
+  // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
+  const unseen = members.filter(({ name }) => !lists.hasNode(name));
+  if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
+    await readUnevictable(lists, unseen.map(nodeOf), budgets);
+  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, rolling.length > 0);
+  if (needsReplicas) await readReplicasOf(lists, podsOn(members));
+  await readFailing(lists, namesOf((node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined)));
+  return lists.pods;
+}
+
+const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] => nodes.map(({ name }) => name);
+const nodeOf = ({ node }: PoolNode): Node => node;
+
+const judgedIn = ({ tracked = [], closed = [], running, canaries, lastWave, ill = {} }: RolloutProgress): readonly string[] => [
+  ...namesOf([...tracked, ...closed, ...running]),
+  ...canaries,
+  ...lastWave,
+  ...Object.keys(ill),
+];
+
+const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
+  updatedAt === undefined ? lastUpdateTimes(marks)?.ended : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);
+
+const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): readonly PoolNode[] =>
+  members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
+
+/** The nodes of a rollout, and for a day those of the last one. */
+const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [
+  ...pool.pending,
+  ...updatedWithin(pool, isRolling ? Infinity : day, now),
+];
+
+/**
+ * A node whose pods resist gets its turn only when no other node can go. An unread node would pass for one that can, so nodes are read
+ * until one is found of which that is true.
+ */
+async function readUntilOneIsFree(
+  lists: PodLists,
+  { pending }: Pool,
+  subject: PoolNode,
+  budgets: readonly PodDisruptionBudget[],
+  now: string,
+) {
+  const budgetsOf = indexBudgets(budgets);
+  const resists = (pod: Pod): boolean => doNotDisturbMark(pod) !== undefined || evictionBlocker(pod, budgetsOf(pod)) !== undefined;
+  const isAlike = ({ zone, phase, away, node }: PoolNode): boolean =>
+    zone === subject.zone && phase === subject.phase && away === subject.away && holdBlocker(node, now) === undefined;
+  const waiting = pending.filter(({ phase }) => phase === 'Idle' || phase === 'Candidate' || phase === 'Selected');
+  if (!namesOf(waiting).includes(subject.name)) return;
+  const ordered = [subject, ...waiting.filter(isAlike), ...waiting.filter((each) => !isAlike(each))];
+  for (let count = 1; !lists.isComplete && count < 2 * ordered.length; count = 2 * count + 1) {
+    const some = ordered.slice(0, count);
+    await lists.readNodes(namesOf(some));
+    const on = indexPods(lists.pods);
+    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists))) return;
+  }
+}
