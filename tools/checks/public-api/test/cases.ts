@@ -215,6 +215,11 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
     after: "interface Pool { a: string; b: number; c?: 1 }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
   },
   {
+    title: 'a parameter is new beside a Date or an object with the keys of one',
+    before: 'export declare function f(time: Date | { [Key in keyof Date]: {} }): void;',
+    after: 'export declare function f(time: Date | { [Key in keyof Date]: {} }, b?: 1): void;',
+  },
+  {
     title: 'a type has moved',
     before: 'export interface Options { readonly a: string }\nexport declare function f(options: Options): void;',
     after: 'interface Base { readonly a: string }\nexport type Options = Base;\nexport declare function f(options: Base): void;',

@@ -75,7 +75,7 @@ export function createComparison(trees: Trees): Comparison {
         continue;
       }
       if (targets.some(isAnyObject)) continue;
-      const counterpart = chooseCounterpart(checker, part, targets.filter(isObject));
+      const counterpart = chooseCounterpart(trees, part, targets.filter(isObject));
       if (counterpart === undefined) {
         if (!checker.isTypeAssignableTo(part, target)) tell(place, lost(part, target, role));
       } else if (role === 'gives') compareObjects(counterpart, part, role, place);

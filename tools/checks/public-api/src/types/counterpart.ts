@@ -13,9 +13,9 @@ export function kindOf(checker: Checker, type: Type, packageOf: Trees['packageOf
 }
 
 /** The alternative that stands for the same thing: told apart by literal fields such as `kind`, then by name, then by shape. */
-export function chooseCounterpart(checker: Checker, type: Type, candidates: readonly Type[]): Type | undefined {
-  const kind = kindOf(checker, type);
-  const alike = candidates.filter((candidate) => kindOf(checker, candidate) === kind && agree(checker, type, candidate));
+export function chooseCounterpart({ checker, packageOf }: Trees, type: Type, candidates: readonly Type[]): Type | undefined {
+  const kind = kindOf(checker, type, packageOf);
+  const alike = candidates.filter((candidate) => kindOf(checker, candidate, packageOf) === kind && agree(checker, type, candidate));
   if (alike.length < 2) return alike[0];
   const name = nameOf(type);
   const named = alike.filter((candidate) => name !== undefined && nameOf(candidate) === name);
