@@ -1,6 +1,7 @@
 import { transformSync } from 'esbuild';
 import type { Options } from 'tsup';
 import { fastSpreads } from './scripts/fast-spreads.mjs';
+import { pureConstants } from './scripts/pure-constants.mjs';
 
 type Plugin = NonNullable<Options['plugins']>[number];
 
@@ -25,13 +26,11 @@ export const base: Options = {
 /** esbuild starts each file's code with a comment that names the file, and ends the bundle with its exports. */
 const section = /^(?=\/\/ \S+\.[jt]s$|export \{)/m;
 
-/** Generated code is half of the pure packages and is not meant to be read. Minifying would drop the marks that tree shaking needs. */
+/** Generated code is half of the pure packages and is not meant to be read. */
 const minifyGenerated = (bundle: string): string =>
   bundle
     .split(section)
-    .map((code) =>
-      /^\/\/ \S+\.generated\./.test(code) && !/^import |@__PURE__/m.test(code) ? transformSync(code, { minify: true }).code : code,
-    )
+    .map((code) => (/^\/\/ \S+\.generated\./.test(code) && !/^import /m.test(code) ? transformSync(code, { minify: true }).code : code))
     .join('');
 
 /**
@@ -43,7 +42,7 @@ const compactChunks: Plugin = {
   esbuildOptions: (options) => void Object.assign(options, { format: 'esm', splitting: true }),
   renderChunk(code) {
     const compact = minifyGenerated(code);
-    if (this.format === 'esm') return { code: compact };
+    if (this.format === 'esm') return { code: pureConstants(compact) };
     // The ESM build is the one to read. Without a format, esbuild keeps the top-level names, which stack traces need.
     return { code: transformSync(transformSync(compact, { format: 'cjs' }).code, { minify: true, lineLimit: 200 }).code };
   },

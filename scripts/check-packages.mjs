@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkCeilings } from './packages/ceilings.mjs';
 import { checkHandlersAlone } from './packages/handlers-alone.mjs';
+import { checkImportCosts } from './packages/import-costs.mjs';
 import { installTarballs } from './packages/install-tarballs.mjs';
 import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
@@ -27,6 +28,7 @@ const steps = (packed) => [
   ['the handlers install alone, and run without Node', () => checkHandlersAlone(packed, elsewhere, say)],
   ['the plugin installs alone, is light, and logs in', () => checkPluginAlone(packed, say)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
+  ['an import costs what it uses', () => checkImportCosts(elsewhere, say)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],
   ['entries load and tests run in a CommonJS project of jest, without a flag', () => jestInCommonJS(packed, elsewhere)],
   ['every command is there', () => checkCommands(packed, elsewhere)],

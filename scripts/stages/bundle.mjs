@@ -15,7 +15,12 @@ const inputsHash = (name) =>
     ...[name, ...inlinedIn(name)].flatMap((each) => ['src', 'package.json'].map((path) => inRoot('packages', each, path))),
     ...(isInlining(name)
       ? [inliningBundler, inRoot('tools/generate/agent-binary/src/licenses.mjs')]
-      : [inRoot('packages', name, 'tsup.config.ts'), inRoot('tsup.base.ts'), inRoot('scripts/fast-spreads.mjs')]),
+      : [
+          inRoot('packages', name, 'tsup.config.ts'),
+          inRoot('tsup.base.ts'),
+          inRoot('scripts/fast-spreads.mjs'),
+          inRoot('scripts/pure-constants.mjs'),
+        ]),
     inRoot('pnpm-lock.yaml'),
   ]);
 

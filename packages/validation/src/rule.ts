@@ -109,18 +109,18 @@ const finding =
     value === undefined ? { type, path, params } : { type, path, value, params };
 
 /** Reports an invalid value. */
-export const invalid = /* @__PURE__ */ finding('Invalid');
+export const invalid = finding('Invalid');
 /**
  * Reports a well-formed value that is not allowed in this state or combination. Return it from the `check` of a custom rule; `invalid`,
  * `required`, `duplicate` and `notSupported` report the other error types.
  */
-export const forbidden = /* @__PURE__ */ finding('Forbidden');
+export const forbidden = finding('Forbidden');
 /** Reports a missing value. */
-export const required = /* @__PURE__ */ finding('Required');
+export const required = finding('Required');
 /** Reports a value that is not among the supported ones. */
-export const notSupported = /* @__PURE__ */ finding('NotSupported');
+export const notSupported = finding('NotSupported');
 /** Reports a repeated value. */
-export const duplicate = /* @__PURE__ */ finding('Duplicate');
+export const duplicate = finding('Duplicate');
 
 type Words = Readonly<Record<string, string>>;
 
@@ -137,7 +137,7 @@ const showOne = (value: unknown): string => {
 const show = (value: unknown): string => (Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value));
 
 /** Messages split into text and, at the odd places, the names of parameters. A form fills the same few in thousands of times. */
-const templates = /* @__PURE__ */ new Map<string, readonly string[]>();
+const templates = new Map<string, readonly string[]>();
 
 function fill(template: string, params: Params): string {
   if (templates.size >= 1_000) templates.clear();

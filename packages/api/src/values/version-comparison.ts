@@ -9,7 +9,7 @@ export type VersionOperator = '<' | '<=' | '>' | '>=' | '=';
  * The one way from a version as Gardener reads it to one that semver compares: without `v`, suffix and leading zeros, and with 0 for
  * missing parts. Gardener: `CompareVersions`, pkg/utils/version/version.go.
  */
-const toSemVer = /* @__PURE__ */ cached((text): Result<SemVer> => {
+const toSemVer = cached((text): Result<SemVer> => {
   const version = parseVersion(normalizeVersion(text));
   if (!version.ok) return unparsable(text, version.error.detail);
   const { major, minor, patch } = version.value;
@@ -37,7 +37,7 @@ const trimmed = (text: string): string => {
   return text.slice(from, to);
 };
 
-const parseBound = /* @__PURE__ */ cached((text): Result<Bound> => {
+const parseBound = cached((text): Result<Bound> => {
   const parts = trimmed(normalizeVersion(text)).split('.');
   if (parts.length > 3 || !parts.every((part) => number.test(part) || wildcard.test(part))) {
     return unparsable(text, 'is not one to three numbers or wildcards');

@@ -36,7 +36,7 @@ export function cached<T>(read: (text: string) => Result<T>): (text: string) => 
   };
 }
 
-const readVersion = /* @__PURE__ */ cached((text): Result<Version> => {
+const readVersion = cached((text): Result<Version> => {
   if (typeof text === 'string' && text.length > longest) return unparsable(text, `is longer than ${longest} characters`);
   const match = typeof text === 'string' ? loose.exec(text) : null;
   if (!match) return unparsable(text, 'is not a version: one to three numbers, then optionally -prerelease and +build');

@@ -22,7 +22,9 @@ const fits = ({ schema }: Value): ((text: string) => boolean) => {
   const pattern = new RegExp(schema['pattern'] as string);
   return (text) => pattern.test(text);
 };
-const [isDuration, isTimeOfDay, isDates] = [fits(duration), fits(timeOfDay), fits(days)];
+const isDuration = fits(duration);
+const isTimeOfDay = fits(timeOfDay);
+const isDates = fits(days);
 
 const wrongPart = (part: string, what: string): string => `has ${JSON.stringify(part)}, which is not ${what}`;
 

@@ -210,7 +210,9 @@ const timeWindow = {
   },
 };
 
-const { days: dayNames, start, end } = timeWindow.properties;
+const dayNames = timeWindow.properties.days;
+const start = timeWindow.properties.start;
+const end = timeWindow.properties.end;
 const spelledTime = { pattern: '^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$' };
 
 const spelledWindow = {

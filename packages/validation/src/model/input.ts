@@ -35,7 +35,7 @@ export const settingsOf = (options?: ValidationOptions | null): Settings => ({
 /** Plain data of any shape. Nothing here is trusted to have the type its schema promises. */
 export type Members = Readonly<Record<string, unknown>>;
 
-const nothing: Members = /* @__PURE__ */ Object.freeze(/* @__PURE__ */ Object.create(null) as Members);
+const nothing: Members = Object.freeze(Object.create(null) as Members);
 
 /** A Date as the string that it stands for; any other value unchanged. */
 const withoutDate = (value: unknown): unknown => (isDate(value) ? toPlain(value) : value);

@@ -10,9 +10,9 @@ export interface RequestedOperation {
   readonly isMaintenance: boolean;
 }
 
-export const annotationsPath = /* @__PURE__ */ fieldPath('metadata', 'annotations');
-export const operationPath = /* @__PURE__ */ (() => annotationsPath.key(operations.annotation))();
-const maintenancePath = /* @__PURE__ */ (() => annotationsPath.key(operations.maintenanceAnnotation))();
+export const annotationsPath = fieldPath('metadata', 'annotations');
+export const operationPath = annotationsPath.key(operations.annotation);
+const maintenancePath = annotationsPath.key(operations.maintenanceAnnotation);
 
 /** An API server stores at most 256 KiB of annotations, so no list in one has more entries. */
 const mostEntries = 262_144;
@@ -77,7 +77,7 @@ const authorities: RotationStart = { what: 'the certificate authorities', creden
 const accountKey: RotationStart = { what: 'the service account key', credentials: ['serviceAccountKey'], concernsPools: true };
 const encryptionKey: RotationStart = { what: 'the etcd encryption key', credentials: ['etcdEncryptionKey'], concernsPools: false };
 
-export const rotationStarts: ReadonlyMap<string, RotationStart> = /* @__PURE__ */ new Map([
+export const rotationStarts: ReadonlyMap<string, RotationStart> = new Map([
   ['rotate-credentials-start', everything],
   ['rotate-credentials-start-without-workers-rollout', everything],
   ['rotate-ca-start', authorities],
@@ -89,7 +89,7 @@ export const rotationStarts: ReadonlyMap<string, RotationStart> = /* @__PURE__ *
 ]);
 
 /** Ends of a rotation, and the credentials that must be prepared. */
-export const rotationCompletions: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map([
+export const rotationCompletions: ReadonlyMap<string, readonly string[]> = new Map([
   ['rotate-credentials-complete', ['certificateAuthorities', 'serviceAccountKey', 'etcdEncryptionKey']],
   ['rotate-ca-complete', ['certificateAuthorities']],
   ['rotate-serviceaccount-key-complete', ['serviceAccountKey']],
@@ -118,12 +118,7 @@ const others = [
 ];
 
 /** Every operation without an argument. */
-export const knownOperations: readonly string[] = /* @__PURE__ */ (() => [
-  ...others,
-  ...alone(),
-  ...rotationStarts.keys(),
-  ...rotationCompletions.keys(),
-])();
+export const knownOperations: readonly string[] = [...others, ...alone(), ...rotationStarts.keys(), ...rotationCompletions.keys()];
 
 export const isKnown = (operation: string): boolean => knownOperations.includes(operation) || namesPools(operation);
 
@@ -141,7 +136,7 @@ export const needsRunningCluster = (operation: string): boolean =>
 export const reencrypts: readonly string[] = ['rotate-credentials-start', 'rotate-etcd-encryption-key', 'rotate-etcd-encryption-key-start'];
 
 /** Operations that conflict within one annotation: variants of the same operation or of one of its parts. */
-export const incompatible: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ new Map([
+export const incompatible: ReadonlyMap<string, readonly string[]> = new Map([
   [
     'rotate-credentials-start',
     [
@@ -157,7 +152,7 @@ export const incompatible: ReadonlyMap<string, readonly string[]> = /* @__PURE__
 ]);
 
 /** The parts of a rotation of everything: they may not be asked for in the other annotation. */
-export const partsOf: ReadonlyMap<string, readonly string[]> = /* @__PURE__ */ (() => {
+export const partsOf: ReadonlyMap<string, readonly string[]> = (() => {
   const startParts = [...rotationStarts.keys()].filter((operation) => rotationStarts.get(operation) !== everything);
   const completionParts = [...rotationCompletions.keys()].filter((operation) => operation !== 'rotate-credentials-complete');
   return new Map([

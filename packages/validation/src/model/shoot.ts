@@ -136,8 +136,8 @@ export interface ShootView {
   readonly conflicts: readonly VocabularyConflict[];
 }
 
-const specPath = /* @__PURE__ */ fieldPath('spec');
-export const poolsPath = /* @__PURE__ */ specPath.child('provider', 'workers');
+const specPath = fieldPath('spec');
+export const poolsPath = specPath.child('provider', 'workers');
 
 const readPools = (shoot: unknown, version: string, read: Reader): readonly Pool[] => {
   const kubelet = read.members(shoot, specPath, 'kubernetes', 'kubelet');

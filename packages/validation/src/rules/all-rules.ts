@@ -52,11 +52,12 @@ const describeAll = (): readonly RuleDescription[] => {
 };
 
 /** Describes every rule id that an error or update path can contain, sorted by id. */
-export const ruleDescriptions: readonly RuleDescription[] = /* @__PURE__ */ describeAll();
+export const ruleDescriptions: readonly RuleDescription[] = describeAll();
 
 /**
  * Every message of this package, keyed by `ID`, or by `ID/problem` where a rule has several. `{name}` is a parameter.
  * To reword or translate an error, look up its `rule` and `params.problem` in a table like this one.
  */
-export const messages: Readonly<Record<string, string>> = /* @__PURE__ */ (() =>
-  Object.fromEntries(allRules().flatMap((rule) => Object.entries(rule.messages ?? {}))))();
+export const messages: Readonly<Record<string, string>> = Object.fromEntries(
+  allRules().flatMap((rule) => Object.entries(rule.messages ?? {})),
+);

@@ -87,10 +87,10 @@ const immutable = (fields: readonly string[]): Rule<ExtensionState> => ({
 });
 
 /** A new extension would inherit resources it did not create, and the old one would orphan them. */
-export const immutableWorkerFields: Rule<ExtensionState> = /* @__PURE__ */ immutable(['type', 'region']);
+export const immutableWorkerFields: Rule<ExtensionState> = immutable(['type', 'region']);
 
 /** Type and purpose determine which extension handles it, and how. */
-export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = /* @__PURE__ */ immutable(['type', 'purpose']);
+export const immutableOperatingSystemConfigFields: Rule<ExtensionState> = immutable(['type', 'purpose']);
 
 const architectures: readonly unknown[] = ['amd64', 'arm64'];
 
@@ -131,8 +131,8 @@ export const workerFields: Rule<ExtensionState> = {
 const missing = (parent: unknown, path: FieldPath, names: readonly string[]): readonly Finding[] =>
   names.filter((name) => memberAt(parent, name) === undefined).map((name) => required(path.child(name), undefined, { field: name }));
 
-const specPath = /* @__PURE__ */ fieldPath('spec');
-const updatePath = /* @__PURE__ */ fieldPath('status', 'inPlaceUpdates', 'osUpdate');
+const specPath = fieldPath('spec');
+const updatePath = fieldPath('status', 'inPlaceUpdates', 'osUpdate');
 
 const specFindings = ({ current: { spec }, settings }: ExtensionState): readonly Finding[] => {
   const section = memberAt(spec, 'inPlaceUpdates');

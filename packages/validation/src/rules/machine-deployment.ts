@@ -30,10 +30,10 @@ export interface MachineDeploymentState extends InputProblems {
   readonly className: string;
 }
 
-const spec = /* @__PURE__ */ fieldPath('spec');
+const spec = fieldPath('spec');
 
-const strategyPath: FieldPath = /* @__PURE__ */ spec.child('strategy', 'type');
-const inPlacePath: FieldPath = /* @__PURE__ */ spec.child('strategy', 'inPlaceUpdate');
+const strategyPath: FieldPath = spec.child('strategy', 'type');
+const inPlacePath: FieldPath = spec.child('strategy', 'inPlaceUpdate');
 
 /** Context for rules about a MachineDeployment of any shape. */
 export function machineDeploymentState(machineDeployment: unknown, options: ValidationOptions): MachineDeploymentState {

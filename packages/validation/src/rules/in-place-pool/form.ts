@@ -14,7 +14,7 @@ export interface InPlacePoolState {
   readonly namespace: string | undefined;
 }
 
-const spec = /* @__PURE__ */ fieldPath('spec');
+const spec = fieldPath('spec');
 const definition = 'the CustomResourceDefinition of InPlacePool';
 
 /** The bounds and patterns of a structural schema. The policy is left to `checkPolicy`, which has better words for it. */

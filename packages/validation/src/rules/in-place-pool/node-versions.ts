@@ -13,7 +13,7 @@ export interface NodeVersions {
   readonly server: string | undefined;
 }
 
-const path = /* @__PURE__ */ fieldPath('spec', 'kubernetesVersion');
+const path = fieldPath('spec', 'kubernetesVersion');
 const source = 'Kubernetes, "Version Skew Policy"';
 
 const refuse = ({ version, kubelet, server }: NodeVersions, params?: Params) => [

@@ -6,7 +6,7 @@ import { type Block, fieldPath, type FieldPath, forbidden, invalid, type Rule } 
 import { collect, type Findings } from '../field-checks.js';
 import { type InPlacePoolState, poolCommands, poolInterval, poolSelectorValues, poolWithinBounds } from './form.js';
 
-const spec = /* @__PURE__ */ fieldPath('spec');
+const spec = fieldPath('spec');
 const source = 'this project';
 
 const inActions = ({ spec: { policy } }: InPlacePool, check: (action: unknown, path: FieldPath) => Findings): Findings =>

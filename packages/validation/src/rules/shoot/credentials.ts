@@ -12,7 +12,7 @@ import { isKnownBelow134 } from '../../model/versions.js';
 import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
 import { collect, secondsOf, stringAt } from '../field-checks.js';
 
-const secretBindingPath = /* @__PURE__ */ fieldPath('spec', 'secretBindingName');
+const secretBindingPath = fieldPath('spec', 'secretBindingName');
 
 /** A migration to a CredentialsBinding adds the new field and removes the old one in one update. */
 export const oneBinding: Rule<ShootState> = {

@@ -39,9 +39,9 @@ const signals = ['memoryAvailable', 'imageFSAvailable', 'imageFSInodesFree', 'no
 const forAll = (fields: readonly string[], limit: Limit): Limits => Object.fromEntries(fields.map((field) => [field, limit]));
 
 const sections: readonly (readonly [string, Limits])[] = [
-  ['evictionMinimumReclaim', /* @__PURE__ */ forAll(signals, 'quantity')],
-  ['evictionSoftGracePeriod', /* @__PURE__ */ forAll(signals, ['0s'])],
-  ['kubeReserved', /* @__PURE__ */ forAll(['cpu', 'memory', 'ephemeralStorage', 'pid'], 'quantity')],
+  ['evictionMinimumReclaim', forAll(signals, 'quantity')],
+  ['evictionSoftGracePeriod', forAll(signals, ['0s'])],
+  ['kubeReserved', forAll(['cpu', 'memory', 'ephemeralStorage', 'pid'], 'quantity')],
 ];
 
 const thresholdFindings = (thresholds: unknown, path: FieldPath): Findings =>

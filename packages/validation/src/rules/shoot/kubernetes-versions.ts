@@ -39,10 +39,10 @@ const ruleAbout = (check: Rule<ShootUpdate>['check']): Rule<ShootUpdate> => ({
 });
 
 /** An unreadable version could hide a downgrade. The control plane is checked before the pools. */
-export const comparableControlPlaneVersion: Rule<ShootUpdate> = /* @__PURE__ */ ruleAbout(controlPlane);
+export const comparableControlPlaneVersion: Rule<ShootUpdate> = ruleAbout(controlPlane);
 
 /** An unreadable pool version could hide a downgrade. */
-export const comparablePoolVersion: Rule<ShootUpdate> = /* @__PURE__ */ ruleAbout(pools);
+export const comparablePoolVersion: Rule<ShootUpdate> = ruleAbout(pools);
 
 /** Kubernetes supports neither downgrading an API server nor skipping a minor version. */
 export const controlPlaneVersion: Rule<ShootUpdate> = {

@@ -67,7 +67,7 @@ const isEnabled = ({ spec }: ShootView): boolean => memberAt(spec, 'systemCompon
 const usesIpvs = ({ spec }: ShootView): boolean =>
   memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true && memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';
 
-const path = /* @__PURE__ */ fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
+const path = fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
 
 /** The first old pool that decides: one that cannot follow, or one whose version cannot be read. */
 const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] => {

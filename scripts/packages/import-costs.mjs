@@ -1,0 +1,55 @@
+// An import costs what it uses. Each row is bundled from the installed tarballs, as a user's esbuild would.
+import { gzipSync } from 'node:zlib';
+import { build } from 'esbuild';
+import { pure } from './type-check-consumers.mjs';
+
+const oneNode = [
+  { names: 'phases', ceiling: 1000 },
+  { names: 'decodeNode', ceiling: 7000 },
+  { names: 'decodeNode, transitionNode', ceiling: 22_000 },
+];
+
+/** The largest size in bytes, minified and gzipped. A small import shows that the rest of its package stays behind. */
+const imports = [
+  ...['node-state', 'state-machine'].flatMap((from) => oneNode.map((row) => ({ from, ...row }))),
+  { from: 'admission-handlers', names: 'answerReview', ceiling: 1000 },
+  { from: 'api', names: 'isInPlace', ceiling: 1000 },
+  { from: 'declared-features', names: 'matchNode', ceiling: 1000 },
+  { from: 'rollout', names: 'holdOf', ceiling: 2000 },
+  { from: 'validation', names: 'toStatus', ceiling: 1000 },
+  { from: 'worker-pool', names: 'advanceRotations', ceiling: 2500 },
+];
+
+const bytesOf = async ({ from, names }, folder) => {
+  const { outputFiles } = await build({
+    stdin: { contents: `export { ${names} } from '@gardener-inplace/${from}';`, resolveDir: folder },
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    write: false,
+    logLevel: 'silent',
+  });
+  return gzipSync(outputFiles[0].contents).length;
+};
+
+/**
+ * Lists the imports that cost more than their ceiling, and the pure packages that have none.
+ * @param {string} folder a project in which the packages are installed
+ * @param {(line: string) => void} say
+ * @returns {Promise<string[]>}
+ */
+export const checkImportCosts = async (folder, say) => {
+  const unmeasured = pure.filter((name) => !imports.some(({ from }) => from === name));
+  const problems = unmeasured.map((name) => `${name} has no small import: add one to scripts/packages/import-costs.mjs`);
+  for (const row of imports) {
+    const title = `${row.names} from ${row.from}`;
+    try {
+      const bytes = await bytesOf(row, folder);
+      say(`${title}: ${bytes} of ${row.ceiling} bytes`);
+      if (bytes > row.ceiling) problems.push(`${title}: ${bytes} bytes minified and gzipped, above the ceiling of ${row.ceiling}`);
+    } catch (error) {
+      problems.push(`${title} cannot be bundled: ${error.message}`);
+    }
+  }
+  return problems;
+};
