@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { transformSync } from 'esbuild';
 import type { Options } from 'tsup';
 import { fastSpreads } from './scripts/fast-spreads.mjs';
 import { pureConstants } from './scripts/pure-constants.mjs';
 
+type EsbuildPlugin = NonNullable<Options['esbuildPlugins']>[number];
 type Plugin = NonNullable<Options['plugins']>[number];
 
 /** Goes last, because minifying would undo it. */
@@ -50,6 +53,23 @@ const compactChunks: Plugin = {
 
 /** For packages that also run in a browser: no Node built-in can slip in. */
 export const pure: Options = { ...base, platform: 'neutral', target: 'es2022', plugins: [compactChunks, spreads] };
+
+/**
+ * For a pure package whose entries share most of their code. esbuild would make a chunk for each combination of entries, and those load
+ * slowly and call each other through getters in CommonJS. So each entry is made to import the others, which leaves one chunk.
+ */
+export function pureInOneChunk(entry: string[]): Options {
+  const files = entry.map((path) => resolve(path));
+  const links = files.map((file) => `export {} from ${JSON.stringify(file)};`).join('\n');
+  const linkEntries: EsbuildPlugin = {
+    name: 'link-entries',
+    setup: (build) =>
+      build.onLoad({ filter: /\.ts$/ }, ({ path }) =>
+        files.includes(path) ? { contents: `${readFileSync(path, 'utf8')}\n${links}`, loader: 'ts' } : undefined,
+      ),
+  };
+  return { ...pure, entry, esbuildPlugins: [linkEntries] };
+}
 
 /** For packages that load others late. In CommonJS that becomes a late `require`: jest has no `import()` there without a flag. */
 export const lazy: Options = {

@@ -1,4 +1,4 @@
 import { defineConfig } from 'tsup';
-import { pure } from '../../tsup.base.ts';
+import { pureInOneChunk } from '../../tsup.base.ts';
 
-export default defineConfig({ ...pure, entry: ['src/index.ts', 'src/agent.ts', 'src/marks.ts', 'src/diagrams.ts', 'src/internal.ts'] });
+export default defineConfig(pureInOneChunk(['src/index.ts', 'src/agent.ts', 'src/marks.ts', 'src/diagrams.ts', 'src/internal.ts']));
