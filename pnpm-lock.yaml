@@ -786,6 +786,9 @@ importers:
       '@gardener-inplace/simulation':
         specifier: workspace:^
         version: link:../../packages/simulation
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
         version: link:../../packages/test-cluster
