@@ -65,5 +65,5 @@ export function requireTimestamp(value: unknown, name: string): string {
   return typeof value === 'string' && rfc3339.test(value) ? value : formatTime(time);
 }
 
-/** Whether a string is a valid time. `Date.parse` takes any length, and times that a node wrote go into the records. */
+/** Whether `Date.parse` reads a string, and it has at most 40 characters. The limit keeps what a node wrote from filling a record. */
 export const isMoment = (text: string): boolean => text.length <= 40 && !Number.isNaN(Date.parse(text));
