@@ -21,7 +21,7 @@ export function decodeUnclaimed(node: Node): NodeState {
 
 const stateOf = (found: NodeMarks): NodeState => ({ phase: phaseOf(found), marks: found });
 
-function phaseOf(found: NodeMarks): Phase {
+export function phaseOf(found: NodeMarks): Phase {
   const isClaimed = found.claim !== undefined && !isClaimOver(found);
   const takenUp = isClaimed || (found.candidate && found.selected);
   if (takenUp && found.results.length > 0) return found.results.includes('failed') ? 'Failed' : 'Succeeded';

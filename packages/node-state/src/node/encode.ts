@@ -45,7 +45,7 @@ interface Context extends EncodeContext {
 
 /**
  * Turns the effects of one transition into one patch. Undefined if the node already has them. A patch that changes the condition goes to
- * the status subresource. If a cordon is due as well, the condition goes first; the next plan adds the missing cordon.
+ * the status subresource, which cannot change the spec. If both are due, the condition goes first and the next call adds the rest.
  */
 export function encodeEffects(
   node: Node,
@@ -55,7 +55,11 @@ export function encodeEffects(
 ): NodePatch | undefined {
   const draft: Draft = { labels: {}, annotations: {}, unschedulable: undefined, taints: undefined, condition: undefined };
   for (const effect of effects) writers[effect](draft, before, context, node);
-  return patchOf(node, draft);
+  const patch = patchOf(node, draft);
+  const isReleased = draft.unschedulable === false || draft.taints !== undefined;
+  // The other marks stay until the cordon can go with them. After a crash, the node is then still in the phase that has this event.
+  const closesGateFirst = patch?.subresource === 'status' && isReleased && effects.includes('close gate');
+  return closesGateFirst ? encodeEffects(node, before, ['close gate'], context) : patch;
 }
 
 const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFailed];

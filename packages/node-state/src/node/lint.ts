@@ -1,7 +1,9 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { isReadyMarkCurrent } from './decode.js';
+import { isReadyMarkCurrent, phaseOf } from './decode.js';
+import { conductorPrefix } from './drain-note.js';
 import { labelsOf, type NodeMarks, readMarks } from './marks.js';
+import { holdsSlot } from './phase.js';
 import { suffixedKeys } from './pool-notes.js';
 
 /** The controller in charge of a pool. */
@@ -22,7 +24,9 @@ export interface Finding {
     | 'SELECTED_BY_FALSE'
     | 'UNKNOWN_RESULT'
     | 'CLAIM_LEFT_BEHIND'
-    | 'TAKEN_UP_ELSEWHERE';
+    | 'TAKEN_UP_ELSEWHERE'
+    | 'READY_LEFT_BEHIND'
+    | 'CORDON_LEFT_BEHIND';
   /** What is wrong. */
   readonly detail: string;
   /** What to do about it. */
@@ -37,6 +41,9 @@ interface Check {
   readonly plainHelp?: string;
   readonly found: (state: NodeMarks, node: Node) => boolean;
 }
+
+const cleanUp =
+  'gardener-inplace-controller and runNodeRollout remove it; with transitionNode, send template-changed, then template-reverted';
 
 const checks: readonly Check[] = [
   {
@@ -140,6 +147,20 @@ const checks: readonly Check[] = [
       help: 'remove the label; it has no effect',
     },
     found: ({ results }, node) => labelsOf(node)[marks.updateResult] !== undefined && results.length === 0,
+  },
+  {
+    finding: {
+      code: 'READY_LEFT_BEHIND',
+      detail: 'the node is not being updated but is marked ready, so its agent may start the next update without a drain',
+      help: cleanUp,
+    },
+    // gardenlet cordons a node and marks it ready without any label, and it records no last update.
+    found: (state) => state.ready && !holdsSlot(phaseOf(state)) && (!state.cordoned || state.lastUpdate !== undefined),
+  },
+  {
+    finding: { code: 'CORDON_LEFT_BEHIND', detail: 'the node is not being updated but still has the cordon of an update', help: cleanUp },
+    // A conductor's name may stay on a node after its cordon has gone.
+    found: (state) => state.cordoned && state.cordonOwner?.startsWith(conductorPrefix) === false && phaseOf(state) === 'Idle',
   },
 ];
 

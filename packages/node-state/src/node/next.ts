@@ -6,6 +6,7 @@ import { type EncodeContext, encodeEffects } from './encode.js';
 import type { Claim, NodeMarks } from './marks.js';
 import { type NodePatch, nodePatch } from './patch.js';
 import type { Phase } from './phase.js';
+import { hasTaintOfRollout } from './taints.js';
 import { type Effect, type NodeEvent, possibleTransitions, type Transition } from './transitions.js';
 
 /** The result of `transitionNode`. */
@@ -17,8 +18,8 @@ export type NodeTransition =
       readonly phase: Phase;
       /**
        * What to send, in order; stop at the first failure. Each has its `type`, `subresource` and `body`. There is none if the node
-       * already has the marks, and there are two if both its status and its cordon change. The first conflicts if the node has changed
-       * since it was read. The second has no precondition.
+       * already has the marks, and there are several if both its status and its spec change. The first conflicts if the node has changed
+       * since it was read. The others have no precondition.
        */
       readonly patches: readonly PatchWrite[];
       /** A copy of the node with the patches applied. It keeps the old resourceVersion, so go on with the server's answer if you have one. */
@@ -52,9 +53,11 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   });
   const row = rows.find(({ on }) => on === event);
   if (row === undefined) return refuse('EVENT_NOT_ALLOWED', `is ${from}, where ${event} cannot happen`, `use one of ${allowed.join(', ')}`);
+  if (event === 'drained' && !found.cordoned)
+    return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', 'send taken-over, which cordons it, and drain it again');
 
   const patches = row.by === 'agent' ? [agentPatch(node, found, event, context)] : markPatches(node, found, row, context);
-  const next = patches.reduce<Node>((each, { body }) => strategicPatch(each, body), node);
+  const next = patches.reduce(applied, node);
   const { phase } = decodeNode(next);
   // An agent that never ended its attempt at this target is still updating.
   if (phase === row.to || (phase === 'Updating' && row.to === 'Ready'))
@@ -73,7 +76,7 @@ const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
   'user-selected': ['add selected'],
   'user-unselected': ['remove selected'],
   'drain-requested': ['add selected'],
-  'result-removed': ['remove result', 'close gate'],
+  'result-removed': ['remove result', 'start over'],
 };
 
 function markPatches(node: Node, found: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
@@ -81,15 +84,25 @@ function markPatches(node: Node, found: NodeMarks, row: Transition, context: Con
   const values: EncodeContext = {
     ...context,
     ...(effects.includes('claim') && { claim: claimOf(found, row.on, context) }),
-    keepsSelection: row.from === 'Selected',
+    keepsSelection: row.from === 'Selected' || row.on === 'result-removed',
   };
   const first = encodeEffects(node, found, effects, values);
   if (first?.subresource === undefined) return first === undefined ? [] : [first];
-  // The status subresource drops the spec. The second patch cannot know the resourceVersion that the first will cause.
+  // A patch replaces all taints, so that one needs the precondition.
+  const dropsTaint = effects.includes('clear marks') && hasTaintOfRollout(node, found);
+  const head = dropsTaint ? encodeEffects(node, found, ['remove soft taint'], values)! : first;
+  // A later patch cannot know the resourceVersion that an earlier one will cause.
+  const afterHead = withoutVersion(applied(node, head));
+  const second = encodeEffects(afterHead, found, effects, values);
+  const third = second && encodeEffects(applied(afterHead, second), found, effects, values);
+  return [head, second, third].filter((patch) => patch !== undefined);
+}
+
+const applied = (node: Node, { body }: NodePatch): Node => strategicPatch(node, body);
+
+function withoutVersion(node: Node): Node {
   const { resourceVersion: _, ...metadata } = node.metadata ?? {};
-  const cordons = effects.filter((effect) => effect === 'cordon' || effect === 'uncordon');
-  const second = encodeEffects({ ...node, metadata }, found, cordons, values);
-  return second !== undefined && 'spec' in second.body ? [first, second] : [first];
+  return { ...node, metadata };
 }
 
 function claimOf(found: NodeMarks, event: NodeEvent, { now, target = found.claim?.target }: Context): Claim {

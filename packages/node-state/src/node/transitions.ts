@@ -50,6 +50,9 @@ const row = <const Event extends string, const By extends string>(
 
 const byActor: readonly Effect[] = ['written by its actor'];
 
+/** Every way back to Idle. A node may reach it from any earlier step, so it undoes them all. */
+const backToService: readonly Effect[] = ['close gate', 'clear marks', 'uncordon', 'release autoscaler'];
+
 const table = [
   row(
     'Idle',
@@ -59,14 +62,7 @@ const table = [
     ['add candidate', 'protect from autoscaler', 'remember update', 'drop claim', 'remove result', 'start over'],
     'the machine has an outdated template; the autoscaler must not remove it meanwhile',
   ),
-  row(
-    'Candidate',
-    'template-reverted',
-    'orchestrator',
-    'Idle',
-    ['clear marks', 'release autoscaler'],
-    'the machine already has the desired template',
-  ),
+  row('Candidate', 'template-reverted', 'orchestrator', 'Idle', backToService, 'the machine already has the desired template'),
   row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'the pool has a free slot'),
   row('Candidate', 'user-selected', 'user', 'Selected', byActor, 'in a manual pool a person chooses the node'),
   row('Selected', 'user-unselected', 'user', 'Candidate', byActor, 'the drain has not started, so the selection can be undone'),
@@ -93,7 +89,7 @@ const table = [
     'template-reverted',
     'orchestrator',
     'Idle',
-    ['clear marks', 'release autoscaler'],
+    backToService,
     'the machine already has the desired template, so the selection is dropped',
   ),
   row(
@@ -105,14 +101,7 @@ const table = [
     'the template changed before the update started',
   ),
   row('Draining', 'user-unselected', 'user', 'Draining', byActor, 'removing the label does not stop a drain'),
-  row(
-    'Draining',
-    'template-reverted',
-    'orchestrator',
-    'Idle',
-    ['clear marks', 'uncordon', 'release autoscaler'],
-    'the template was reverted before the update started',
-  ),
+  row('Draining', 'template-reverted', 'orchestrator', 'Idle', backToService, 'the template was reverted before the update started'),
   row('Draining', 'drained', 'orchestrator', 'Ready', ['add selected', 'add ready'], 'the node is drained, so the agent may start'),
   row(
     'Draining',
@@ -227,7 +216,7 @@ const table = [
     'move-seen',
     'orchestrator',
     'Idle',
-    ['clear marks', 'uncordon', 'release autoscaler', 'remember update'],
+    [...backToService, 'remember update'],
     'the node is updated, and that is on record',
   ),
   row(

@@ -126,8 +126,8 @@ export const stagingOf = (node: ObjectInput<Node>): staging.Staging => staging.s
 
 /**
  * Turns the effects of one transition into one patch. Undefined if the node already has them. The ready mark goes to the status
- * subresource. If both a condition and a cordon are due, the patch sets the condition; call again for the cordon. Prefer
- * `transitionNode`, which takes an event and returns both patches.
+ * subresource. If both the condition and the cordon change, the patch sets the condition; call again for the rest. Prefer
+ * `transitionNode`, which takes an event and returns all its patches.
  */
 export function encodeEffects(
   found: ObjectInput<Node>,
