@@ -27,6 +27,8 @@ export interface FeatureRequirements {
  * Predicates receive unvalidated objects, so any field may be missing or have the wrong type. If a predicate throws, inference returns an
  * error and discovery omits the feature.
  *
+ * To read fields that `Pod` lacks, name your client's type: `Feature<V1Pod>`. The pod's times are then still strings, not Dates.
+ *
  * ```ts
  * const gpuSharing: Feature = {
  *   name: 'GpuSharing',
@@ -37,7 +39,7 @@ export interface FeatureRequirements {
  * ```
  * @source KEP-5328 "Feature interface"
  */
-export interface Feature {
+export interface Feature<P = unknown> {
   /** The name in `status.declaredFeatures`. Case-sensitive. */
   readonly name: string;
   /** The last version in which the feature is declared and required. No limit if absent or invalid. */
@@ -47,10 +49,10 @@ export interface Feature {
   /** Whether a node of this configuration declares the feature. */
   isDeclaredBy(configuration: NodeConfiguration): boolean;
   /** Whether the pod can only run on a node that declares the feature. Absent: never. */
-  isNeededToRun?(pod: Pod): boolean;
+  isNeededToRun?(pod: Pod & P): boolean;
   /**
    * Whether changing the pod in this way can only be done by a node that declares the feature. Absent: never. From 1.38 on, an update
    * also needs the feature if `isNeededToRun` holds for the new pod but not for the old one.
    */
-  isNeededToUpdate?(oldPod: Pod, newPod: Pod): boolean;
+  isNeededToUpdate?(oldPod: Pod & P, newPod: Pod & P): boolean;
 }

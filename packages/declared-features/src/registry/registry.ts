@@ -19,7 +19,7 @@ export interface Registry {
  * const registry = createRegistry([...forVersion('1.36').features, gpuSharing]);
  * ```
  */
-export function createRegistry(features: Iterable<Feature>): Registry {
+export function createRegistry<P = unknown>(features: Iterable<Feature<P>>): Registry {
   const byName = new Map<string, Feature>();
   for (const feature of features) byName.set(feature.name, feature);
   const sorted = [...byName.values()].sort((a, b) => byBytes(a.name, b.name));
