@@ -180,7 +180,7 @@ spec:
                         - end
                       minItems: 1
                       maxItems: 50
-                      description: "When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes. Default: always."
+                      description: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes. Default: always."
                       maxLength: 5000
                       x-kubernetes-preserve-unknown-fields: true
                       minimum: 1

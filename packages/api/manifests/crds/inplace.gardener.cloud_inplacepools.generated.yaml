@@ -54,7 +54,7 @@ spec:
          "items":{"type":"string","maxLength":63,"pattern":"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"},"maxItems":50},
          "policy":{"description":"The limit and the rollout policy, with the keys of a policy file. Default: one node at a time.","type":"object",
          "properties":{
-         "window":{"required":["start","end"],"minItems":1,"maxItems":50,"description":"When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes. Default: always.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
+         "window":{"required":["start","end"],"minItems":1,"maxItems":50,"description":"When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes. Default: always.","maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
          "not":{"enum":[true,false]},"pattern":"^shoot$|\\d:\\d\\d.+\\d:\\d\\d",
          "items":{"required":["start","end"],"maxLength":5000,"x-kubernetes-preserve-unknown-fields":true,"minimum":1,"maximum":0,
          "not":{"enum":[true,false]},"minItems":1,"maxItems":0,"pattern":"\\d:\\d\\d.+\\d:\\d\\d",

@@ -4,7 +4,7 @@ import { parsePodSelector } from './pod-selector.js';
 import { actionErrors } from './actions.js';
 import { dayRange } from './calendar.js';
 import { type KeyName, keyRows, policyKeys } from './keys.js';
-import { type PoolPolicy, twoSpellings } from './policy.js';
+import { type CanonicalPolicy, type PoolPolicy, twoSpellings } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 import { isAmbiguousZone, isKnownZone, zoneAdvice } from './time-zones.js';
 import { validate } from './validate.generated.js';
@@ -37,7 +37,7 @@ export function checkPolicy(value: unknown):
       /** Whether the policy is valid. */
       readonly ok: true;
       /** The policy in the form of its type, with `48h` for `2d`: the same object if it had that form. No defaults are filled in. */
-      readonly value: PoolPolicy;
+      readonly value: CanonicalPolicy;
     }
   | {
       readonly ok: false;
@@ -69,7 +69,7 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
   const structural = matchesSchema(value) ? [] : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
   const found = [...misspelt, ...structural, ...(isRecord(value) ? errorsOfMeaning(value, isInUse) : [])];
   const errors = found.slice(0, maximumErrors).filter(({ field }, index) => found.findIndex((first) => first.field === field) === index);
-  return errors.length === 0 ? { ok: true, value: value as PoolPolicy } : { ok: false, errors };
+  return errors.length === 0 ? { ok: true, value: value as CanonicalPolicy } : { ok: false, errors };
 }
 
 /**

@@ -60,7 +60,7 @@ const inMilliseconds = (key: string): Key => ({
 export const scheduleKeys = {
   window: {
     value: windows,
-    help: "When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes.",
+    help: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes.",
     otherwise: 'always',
     ignoredBy: personChooses,
   },

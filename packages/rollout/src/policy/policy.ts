@@ -2,9 +2,10 @@ import { toPlain } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import { own } from '../objects/helpers.js';
 import { type DriverName, type Key, type KeyName, keyRows, policyKeys } from './keys.js';
+import { canonicalPolicy } from './spellings.js';
 import type { PoolPolicy, ResolvedPolicy } from './types.generated.js';
 
-export type { PoolPolicy, ResolvedPolicy, RolloutSchedule } from './types.generated.js';
+export type { CanonicalPolicy, PoolPolicy, ResolvedPolicy, RolloutSchedule } from './types.generated.js';
 export type { CandidateView, TimeWindow } from './values.js';
 
 type KeyWithDefault<Type = unknown> = {
@@ -41,7 +42,8 @@ export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
   for (const [name, other] of twoSpellings) if (policy[name] !== undefined) resolved[other] = millisecondsOf(policy, name as Duration);
   resolved['isDrainTimeoutStated'] = policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
   // An option that is undefined keeps its default.
-  return { ...resolved, ...toPlain<PoolPolicy>(policy) } as ResolvedPolicy;
+  const stated = toPlain<PoolPolicy>(policy);
+  return { ...resolved, ...stated, ...(stated.window && canonicalPolicy({ window: stated.window })) } as ResolvedPolicy;
 }
 
 /** A key of a policy that has no effect under a driver. */

@@ -1,12 +1,12 @@
 import { checkPolicyInUse } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
-import { millisecondsOf, type PoolPolicy, settingOf } from './policy.js';
+import { millisecondsOf, type CanonicalPolicy, type PoolPolicy, settingOf } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
 /** A checked schedule with its defaults. Durations are milliseconds. */
 export interface Rules {
   /** In its canonical form. */
-  readonly policy: PoolPolicy;
+  readonly policy: CanonicalPolicy;
   readonly canary: number;
   readonly soak: number;
   readonly pause: number;
@@ -31,7 +31,7 @@ export function rulesOf(written: PoolPolicy): Rules {
   const stated = scheduleNames.filter((key) => written[key] !== undefined);
   const checked = stated.length === 0 ? undefined : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
   if (checked?.ok === false) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
-  const policy = canonicalPolicy(written);
+  const policy = canonicalPolicy(written) as CanonicalPolicy;
   const soak = Math.ceil(millisecondsOf(policy, 'soak'));
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   return {

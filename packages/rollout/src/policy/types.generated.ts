@@ -5,10 +5,11 @@ import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 /** The part of a policy that says when a node may start. Durations are written as `90s`, `1h30m` or `2d`. */
 export interface RolloutSchedule {
   /**
-   * When nodes may be updated: one window, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to
-   * be back before the window closes. Default: always. Limit: 50 entries. No effect for selection by hand.
+   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node
+   * starts only if it is expected to be back before the window closes. Default: always. Limit: 50 entries. No effect for selection by
+   * hand.
    */
-  readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
+  readonly window?: string | TimeWindow | readonly (string | TimeWindow)[];
   /**
    * IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. No
    * effect for selection by hand.
@@ -175,8 +176,17 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly maximumParallelEvictions?: number;
 }
 
+/** A policy as `checkPolicy` returns it, with each value in one form. */
+export interface CanonicalPolicy extends PoolPolicy {
+  /**
+   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node
+   * starts only if it is expected to be back before the window closes.
+   */
+  readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
+}
+
 /** A policy with its defaults filled in, apart from those of the schedule. */
-export interface ResolvedPolicy extends PoolPolicy {
+export interface ResolvedPolicy extends CanonicalPolicy {
   /** Order in which nodes are updated. Names break ties. */
   readonly order: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /** How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. */

@@ -62,6 +62,8 @@ export interface Value {
   readonly schema: { readonly title: string; readonly [keyword: string]: unknown };
   /** The keywords that differ for editors, which must also accept what spellings.ts reads. */
   readonly spelled?: object;
+  /** The type that callers may pass, if it is wider than `type`. */
+  readonly spelledType?: string;
 }
 
 export const weekdays = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'] as const;
@@ -234,6 +236,7 @@ const spelledWindow = {
 
 export const windows: Value = {
   type: "'shoot' | TimeWindow | readonly TimeWindow[]",
+  spelledType: 'string | TimeWindow | readonly (string | TimeWindow)[]',
   schema: {
     ...timeWindow,
     type: ['string', 'object', 'array'],

@@ -148,7 +148,7 @@ export function windowBlocker(
   });
 }
 
-function openSpans(schedule: RolloutSchedule, shootInfo: ShootInfo): OpenSpans | undefined {
+function openSpans(schedule: Rules['policy'], shootInfo: ShootInfo): OpenSpans | undefined {
   const zone = timeZoneNamed(settingOf(schedule, 'timeZone'));
   const recurrences =
     schedule.window === 'shoot'

@@ -24,6 +24,9 @@ import { requireValidInput } from './input.js';
 import { type Leavers, type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
+/** An empty list or one of type `any` says nothing about the caller's type for a Node. */
+type Known<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
+
 /**
  * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their agents may start, and when they return
  * to service. It follows the same policy, gates and health checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
@@ -34,6 +37,12 @@ import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
  * await store(plan.record);
  * for (const { writes } of plan.decisions) await send(writes);
  */
+export function planNodes<N = unknown>(
+  snapshot: NodesSnapshot & { readonly nodes: readonly N[] },
+  policy: PoolPolicy,
+  time: string | Date,
+  options?: NodesOptions<Known<N>>,
+): NodesPlan;
 export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);

@@ -5,7 +5,7 @@ import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Decision } from '../../objects/write.js';
 import type { Call, CallAnswer, CheckResult } from '../../core/gates/calls/types.js';
-import type { Gate } from '../../core/gates/gate.js';
+import type { Gate, GateFacts } from '../../core/gates/gate.js';
 import type { SetAside } from '../../core/record/set-aside.js';
 import type { NodeReport, PoolWarning } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
@@ -51,15 +51,15 @@ export interface NodesSnapshot {
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
-/** What `planNodes` cannot read from the objects. */
-export interface NodesOptions {
+/** What `planNodes` cannot read from the objects. `N` is your client's type for a Node, as for a `Gate`. */
+export interface NodesOptions<N = unknown> {
   /** Your own reasons to keep a node from starting. They are asked after holds, and before our other gates. Default: none. */
-  readonly gates?: readonly Gate[] | undefined;
+  readonly gates?: readonly Gate<GateFacts, N>[] | undefined;
   /**
    * Whether a node runs the target, for example by its kubelet version. A success counts only once this is true. Default: whether a plan
    * has noted the target on the node, so that a node which joins the pool is updated once.
    */
-  readonly isUpdated?: ((node: Node) => boolean) | undefined;
+  readonly isUpdated?: ((node: Node & N) => boolean) | undefined;
 }
 
 /** What to do next in a pool of nodes without Machines, and why. */

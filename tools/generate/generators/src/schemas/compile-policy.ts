@@ -5,6 +5,7 @@ import standalone from 'ajv/dist/standalone/index.js';
 interface Key {
   readonly value: {
     readonly type: string;
+    readonly spelledType?: string;
     readonly schema: { readonly title: string; readonly maximum?: number; readonly maxItems?: number };
   };
   readonly help: string;
@@ -69,8 +70,9 @@ export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): s
     const limit = maxItems < Number.MAX_SAFE_INTEGER ? ` Limit: ${maxItems}${maxItems === maximum ? '' : ' entries'}.` : '';
     const unused = key.ignoredBy ? ` No effect for ${ignoredBy(key).join(' or ')}.` : '';
     const tags = key.deprecated === undefined ? [] : [`@deprecated ${key.deprecated}`];
-    return `${docComment([helpText(key) + limit + unused, ...tags])}  readonly ${name}?: ${key.value.type};\n`;
+    return `${docComment([helpText(key) + limit + unused, ...tags])}  readonly ${name}?: ${key.value.spelledType ?? key.value.type};\n`;
   };
+  const canonical = ([name, key]: Row): string => `${docComment([key.help])}  readonly ${name}?: ${key.value.type};\n`;
   const required = ([name, key]: Row): string => `${docComment([key.help])}  readonly ${name}: ${key.value.type};\n`;
   const fields = (write: (row: Row) => string, has: (row: Row) => boolean): string => keyRows.filter(has).map(write).join('');
   return `${header}import type { IntOrString } from '@gardener-inplace/api';
@@ -84,8 +86,12 @@ ${fields(optional, ([name]) => name in scheduleKeys)}}
 export interface PoolPolicy extends RolloutSchedule {
 ${fields(optional, ([name]) => !(name in scheduleKeys))}}
 
+/** A policy as \`checkPolicy\` returns it, with each value in one form. */
+export interface CanonicalPolicy extends PoolPolicy {
+${fields(canonical, ([, key]) => key.value.spelledType !== undefined)}}
+
 /** A policy with its defaults filled in, apart from those of the schedule. */
-export interface ResolvedPolicy extends PoolPolicy {
+export interface ResolvedPolicy extends CanonicalPolicy {
 ${fields(required, ([, key]) => key.isResolved === true)}  /** Whether the drain timeout was stated, or is the default. */
   readonly isDrainTimeoutStated?: boolean;
 }
