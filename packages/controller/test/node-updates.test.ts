@@ -10,7 +10,7 @@ import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '../src/inde
 
 type Update = NonNullable<NodeRolloutOptions['update']>;
 
-/** Ten times as fast, so that a crash is noticed after two seconds. */
+/** Ten times as fast. */
 const clock: Clock = {
   now: systemClock.now,
   monotonic: () => systemClock.monotonic() * 10,
@@ -49,7 +49,10 @@ async function start(update: Update = () => undefined, more: Partial<NodeRollout
     return update(found, target, signal);
   };
   const pool = { client, clock, labels: { pool: 'metal' }, lease: { namespace: 'kube-system', name: 'metal' }, target: 'v2' };
-  const running = runNodeRollout({ ...pool, update: counted, onApplied: (applied) => void (plan = applied), ...more }, stopping.signal);
+  const running = runNodeRollout(
+    { ...pool, update: counted, onApplied: (applied) => void (plan = applied), onWarning: () => undefined, ...more },
+    stopping.signal,
+  );
   const stop = async (): Promise<void> => {
     stopping.abort();
     await running;
@@ -153,22 +156,6 @@ it('a new target waits for the call that has timed out, whichever replica makes 
   expect(most).toBe(1);
 });
 
-it('an error of the rollout aborts the update, and is thrown', async () => {
-  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
-  let target = 'v2';
-  const update: Update = (_, __, signal) => ((target = ''), aborted(signal));
-  const pool = {
-    client,
-    clock,
-    labels: { pool: 'metal' },
-    lease: { namespace: 'kube-system', name: 'metal' },
-    target: () => target,
-    update,
-  };
-  await expect(runNodeRollout(pool, new AbortController().signal)).rejects.toThrow('"target" must be');
-  await client.close();
-});
-
 it('a stop waits for the update and records its success', async () => {
   const { stop } = await start((_, __, signal) => aborted(signal).catch(() => setTimeout(200)));
   await until(() => calls.length > 0);
@@ -184,7 +171,8 @@ it.each([
   await until(() => calls.length > 0);
   await stop();
   forget();
-  await Promise.all([start(), start()]);
+  const policy = { updateTimeout: '30s' };
+  await Promise.all([start(undefined, { policy }), start(undefined, { policy })]);
   await completion();
   expect(calls).toEqual(['a@v2', 'a@v2', 'b@v2']);
 });

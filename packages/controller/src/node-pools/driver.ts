@@ -16,6 +16,8 @@ export interface NodePoolKind<P extends NodePoolPlan, S> extends NodePoolSource 
   plan(objects: NodePoolObjects, facts: PassFacts): Promise<Planned<P, S>>;
   /** What the plan depends on beside the objects. It is read with every poll, and a change causes a new plan. */
   settings?(): unknown;
+  /** Returns steps, if only an empty list, while another replica is in charge. They are sent instead of a plan. */
+  standBy?(lease: NodePoolObjects['lease']): readonly Step[] | undefined;
 }
 
 interface PassFacts extends Facts, Pick<Pass, 'replicas'> {
@@ -68,6 +70,8 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
 
   async function planPass(_: string, { signal, facts, replicas }: Pass): Promise<Plan> {
     const polled = await reader.poll(signal);
+    const instead = kind.standBy?.(polled.lease);
+    if (instead !== undefined) return { ...nothingToDo(pollMilliseconds), begin: () => instead };
     const leaseVersion = polled.lease?.metadata?.resourceVersion;
     const version = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
     const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;

@@ -1,111 +1,72 @@
-import { isRecord, marks, type Node, requireOptions, resources } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
-import { type KubeClient, type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
-import {
-  type Blocker,
-  type Gate,
-  type NodesPlan,
-  type NodesSnapshot,
-  planNodes,
-  type PoolPolicy,
-  type Write,
-} from '@gardener-inplace/rollout';
+import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
+import { type Blocker, type Gate, type NodesPlan, type NodesSnapshot, planNodes, type Write } from '@gardener-inplace/rollout';
 import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
-import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { Step } from '../loop/driver.js';
 import { isOver } from '../loop/events.js';
-import type { ConductorOptions } from './conductor.js';
 import type { NodePoolKind } from './driver.js';
-import { hasLabels, isLabel } from './reader.js';
+import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
+import { hasLabels } from './reader.js';
+import { createRivalTargets, rivalAnnotation, type RivalTargets, targetAnnotation } from './rival-targets.js';
 import { runNodePool } from './run.js';
 import { startUpdates, type Update } from './updates.js';
-
-/** The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited options are those of a conductor. */
-export interface NodeRolloutOptions extends Pick<
-  ConductorOptions,
-  'clock' | 'recorder' | 'metrics' | 'onWatching' | 'onAnswer' | 'onWarning'
-> {
-  /** API server that holds Nodes and Pods. */
-  readonly client: KubeClient;
-  /** A node with all of these labels belongs to the pool. At least one is required. Pools must not overlap. */
-  readonly labels: Readonly<Record<string, string>>;
-  /** The Lease that holds the record, one per pool. It is created if it is missing. Its name is the pool's name in metrics and Events. */
-  readonly lease: { readonly namespace: string; readonly name: string };
-  /** What the nodes are to run, such as a version. A function is asked at least every 10 seconds. All replicas must agree on it. */
-  readonly target: string | (() => string);
-  /**
-   * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is called once per attempt, and again only after
-   * a crash or a retry. `signal` aborts at the policy's `updateTimeout`, and when the rollout's own signal does. Default: agents update
-   * the nodes.
-   */
-  readonly update?:
-    | ((node: Node & { readonly metadata: { readonly name: string } }, target: string, signal: AbortSignal) => unknown)
-    | undefined;
-  /** The limit and the rollout policy. Default: one node at a time. */
-  readonly policy?: PoolPolicy | undefined;
-  /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
-  readonly gates?: readonly Gate[] | undefined;
-  /** Whether a node runs the target, for example by its kubelet version. Default: whether a rollout has updated it to the target. */
-  readonly isUpdated?: ((node: Node, target: string) => boolean) | undefined;
-  /** Returns the nodes that the rollout goes on without, by name. It is asked as often as `target`. Default: none. */
-  readonly setAside?: (() => NodesSnapshot['setAside']) | undefined;
-  /** Whether to end with this plan. Default: never, so new targets and new nodes are rolled out too. */
-  readonly isFinal?: ((plan: NodesPlan) => boolean) | undefined;
-  /** Called when the record of a plan is stored and its decisions have been sent, with the snapshot that holds its target. */
-  readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
-}
+import { describeError, warnOnStandardError } from './warnings.js';
 
 const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
-/** The record is opaque, so its target is stored beside it. While a rollout runs, so are the nodes that are not back. */
-const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
+/** While a rollout runs, the nodes that are not back are stored beside the record. */
 const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
 
 /**
  * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, calls `update` or waits for their agents, and
  * returns them to service. Several replicas may run at once. Resolves with the first final plan, or with undefined once the signal aborts.
- * Either way it waits for the calls of `update` that are running.
+ * Before it resolves or rejects, it waits for the calls of `update` that are running.
  *
  * Nodes with the label `worker.gardener.cloud/pool` are left out, because Gardener updates them. The rollout is not complete while `labels`
  * matches one.
  *
- * @throws the errors of `runConductor`; TypeError if an option, the target or the answer of a gate is invalid.
- * @example await runNodeRollout({ client, labels: { pool: 'metal' }, lease: { namespace: 'ops', name: 'metal' }, target: 'v2' }, signal);
+ * @param signal stops the rollout, and aborts the running calls of `update`. Default: it runs until `isFinal` ends it.
+ * @throws the errors of `runConductor`; TypeError if an option is misspelt, misplaced or invalid, or the target or the answer of a gate is.
+ * @example await runNodeRollout({ client, labels: { pool: 'metal' }, lease: { namespace: 'ops', name: 'metal' }, target: 'v2', update });
  */
-export async function runNodeRollout(options: NodeRolloutOptions, signal: AbortSignal): Promise<NodesPlan | undefined> {
-  requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
-  const { client, labels, lease, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, update } = options;
-  requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
-  if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
-    throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
-  if (Object.keys(labels).length === 0) throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
-  if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
-  refuseCommands('runNodeRollout', options.policy ?? {});
-  refuseTypos('runNodeRollout', options.policy ?? {});
-  if (update !== undefined && typeof update !== 'function') throw new TypeError('runNodeRollout: "update" must be a function.');
+export function runNodeRollout<N = unknown>(options: NodeRolloutOptions<N>, signal?: AbortSignal): Promise<NodesPlan | undefined>;
+export async function runNodeRollout(options: NodeRolloutOptions, signal?: AbortSignal): Promise<NodesPlan | undefined> {
+  requireValidOptions(options, signal);
+  const { client, lease, clock = systemClock, recorder, metrics, onWatching, onAnswer, isFinal, update } = options;
+  const onWarning = options.onWarning ?? warnOnStandardError(lease.name, clock);
+  const stop = signal ?? new AbortController().signal;
+  const rivals = createRivalTargets(clock, onWarning);
   const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
-  const warn = (text: string): void => onWarning?.(text);
+  const { isStandingBy } = rivals;
   const updates =
-    update &&
-    startUpdates({ client, lease, update: update as Update, timeoutMilliseconds, clock: clock ?? systemClock, onWarning: warn }, signal);
+    update && startUpdates({ client, lease, update: update as Update, timeoutMilliseconds, clock, onWarning, isStandingBy }, stop);
+
+  let lastAlarm: string | undefined;
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
+    if (plan.record !== snapshot.record) rivals.stored(snapshot.target);
     updates?.follow(snapshot.nodes as readonly Node[]);
-    for (const { detail, help } of plan.warnings) onWarning?.(`${detail}; ${help}`);
+    for (const { detail, help } of plan.warnings) onWarning(`${detail}; ${help}`);
+    const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
+    const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
+    if (alarm !== undefined && subject !== lastAlarm) onWarning(alarm.detail);
+    lastAlarm = subject;
     options.onApplied?.(plan, snapshot);
   };
-  const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied };
-  const running = runNodePool(labelledPool(options), shared, signal);
-  await updates?.close(
-    await running.then(
-      () => false,
-      () => true,
-    ),
-  );
-  return running;
+  const isBusy = updates?.isBusy;
+  const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied, isBusy };
+  try {
+    return await runNodePool(labelledPool(options, rivals), shared, stop);
+  } catch (error) {
+    if (isBusy?.()) onWarning(`the rollout ends once its running updates have: ${describeError(error)}`);
+    throw error;
+  } finally {
+    await updates?.close();
+  }
 }
 
-function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, NodesSnapshot> {
+function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePoolKind<NodesPlan, NodesSnapshot> {
   const { labels, policy = {}, gates = [], isUpdated } = options;
   const address = { namespace: options.lease.namespace, name: options.lease.name };
   const settings = () => ({
@@ -119,6 +80,13 @@ function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, Node
     policy,
     settings,
     followsLeavers: true,
+    standBy(lease) {
+      const { target } = settings();
+      const next = rivals.decide(lease, target);
+      if (next !== 'ask') return next === 'wait' ? [] : undefined;
+      const question = leaseStep(address, lease, { annotations: { [rivalAnnotation]: target } });
+      return [{ ...question, isRecord: false, onApplied: rivals.asked }];
+    },
     async plan({ lease, ...objects }, { now, unwritable, evictions, answers, heartbeats, otherNodes, replicas }) {
       const matched = objects.nodes.filter((node) => hasLabels(node, labels));
       const nodes = matched.filter((node) => !isGardeners(node));
@@ -134,14 +102,21 @@ function labelledPool(options: NodeRolloutOptions): NodePoolKind<NodesPlan, Node
         isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
       };
       const found = planNodes(snapshot, policy, now, asked);
-      const plan = withGardenersNodes(found, matched.filter(isGardeners));
-      if (plan !== found) options.onWarning?.(plan.blocker!.detail);
+      const explained = withGardenersNodes(withHelpForLabels(found, labels), matched.filter(isGardeners));
+      const plan = options.update === undefined ? explained : withoutDeadlines(explained);
       // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
       const updating = isOver(plan.poolStatus) ? lease && null : awayAfter(plan).join();
-      const annotations = { [recordAnnotation]: plan.record, [targetAnnotation]: target, [updatingAnnotation]: updating };
+      const annotations = {
+        ...(plan.record !== stored.record && {
+          [recordAnnotation]: plan.record,
+          [targetAnnotation]: target,
+          [updatingAnnotation]: updating,
+        }),
+        ...(annotationOf(lease, rivalAnnotation) !== undefined && { [rivalAnnotation]: null }),
+      };
       const described = describeNodesLease(lease, { ...snapshot, labels, policy, options: asked, refusals });
       const metadata =
-        plan.record === stored.record ? described : { ...described, annotations: { ...described?.annotations, ...annotations } };
+        Object.keys(annotations).length === 0 ? described : { ...described, annotations: { ...described?.annotations, ...annotations } };
       return {
         plan,
         snapshot,
@@ -176,6 +151,28 @@ function leaseStep(object: NodeRolloutOptions['lease'], lease: KubeObject | unde
       ? { ...address, verb: 'create', body: { metadata: { ...object, ...metadata } } }
       : { ...address, verb: 'patch', type: 'merge', body: { metadata: { resourceVersion: lease.metadata?.resourceVersion, ...metadata } } };
   return { kind: 'record', subject: `Lease/${object.name}`, why: write.verb, writes: [write], isRequired: true, isRecord: true };
+}
+
+/**
+ * The planner times an update from its ready mark, which another clock may have written, and which may be older than the call after an
+ * outage or a crash. So the process that calls `update` keeps its deadline instead.
+ */
+const withoutDeadlines = (plan: NodesPlan): NodesPlan => ({
+  ...plan,
+  decisions: plan.decisions.filter(({ kind }) => kind !== 'fail-overdue'),
+});
+
+const isEmpty = ({ nodes, blocker }: NodesPlan): boolean => nodes.length === 0 && blocker?.code === 'NOTHING_TO_SELECT';
+
+/** The planner's help for an empty pool names its own argument. */
+function withHelpForLabels(plan: NodesPlan, labels: NodeRolloutOptions['labels']): NodesPlan {
+  if (!isEmpty(plan)) return plan;
+  const selector = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+  const cause = `the pool has no nodes, because none has the labels ${selector.join()}`;
+  const help = 'check the option "labels", or label the nodes';
+  const blocker: Blocker = { ...plan.blocker!, cause, help, detail: `${cause}; ${help}` };
+  const { poolStatus } = plan;
+  return { ...plan, blocker, poolStatus: { ...poolStatus, blocker, needsPerson: poolStatus.needsPerson && blocker } };
 }
 
 /** machine-controller-manager acts on the same marks, so it would update such a node a second time. */

@@ -33,6 +33,8 @@ interface NodePoolOptions<P extends NodePoolPlan, S> extends NonNullable<LoopOpt
   readonly onPlan?: ((plan: P, objectsOf: ObjectsOf) => void) | undefined;
   readonly onApplied?: ((plan: P, snapshot: S) => void) | undefined;
   readonly onWarning?: ((text: string) => void) | undefined;
+  /** While this holds, an outage may last any time. */
+  readonly isBusy?: (() => boolean) | undefined;
 }
 
 /** Changes come in bursts; one pass handles them all. */
@@ -69,6 +71,8 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   let hasSeenLease = false;
 
   function waitOut(error: KubeError | StartError, text: string, why: string): void {
+    // The update may be the cause of the outage, as on a sole control plane node.
+    if (options.isBusy?.()) outage.end();
     if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds) return endWith({ error });
     unready = why;
     onWarning(`${text}; retrying`);

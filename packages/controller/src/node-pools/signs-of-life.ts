@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { isRecord, resources } from '@gardener-inplace/api';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
 import { find } from '../loop/live-nodes.js';
+import { measureSilence } from './silence.js';
 
 /** The outcome of an update whose Node was gone. */
 export interface Carried {
@@ -16,14 +17,33 @@ export interface Carried {
   readonly until: number;
 }
 
-/** What is known of a node's last call: it is running, was interrupted after it had `started`, has left an outcome, or is over. */
-type Note = { readonly runningAt: number } | { readonly stopped: string } | { readonly carried: Carried } | null;
+/** What is known of a node's last call. Null once it is over, and its outcome is on the Node. */
+type Note = {
+  /** It is running. The value changes with every renewal. */
+  readonly runningAt?: number;
+  /** Milliseconds after which its process aborts it. */
+  readonly timeout?: number;
+  /** It has ended without a result on the Node. The value is the start of its attempt. */
+  readonly stopped?: string;
+  readonly carried?: Carried;
+} | null;
+
+/** What a process that wants to begin an update finds. */
+interface Finding {
+  /** No other call is at work on the node. */
+  readonly isFree: boolean;
+  /** The other call's process has missed several renewals. It counts as dead once it has been silent for this many milliseconds. */
+  readonly silenceLimit: number | undefined;
+  readonly carried: Carried | undefined;
+  /** The note is about the attempt that the Node shows. */
+  readonly isSameAttempt: boolean;
+}
 
 const renewalMilliseconds = 4000;
 /** One request that hangs must not use up the silence. */
-const timeoutMilliseconds = 8000;
-/** Measured by the reader's own clock, and only while it can read, so that neither a wrong clock nor an outage passes for a crash. */
-const silenceMilliseconds = 20_000;
+const requestMilliseconds = 8000;
+/** Several renewals fit into this, however short the timeout of an update is. */
+const shortestSilenceMilliseconds = 20_000;
 
 const keyOf = (node: string): string => `inplace.gardener.cloud/update-${createHash('sha256').update(node).digest('hex').slice(0, 32)}`;
 const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runningAt' in note;
@@ -32,7 +52,8 @@ const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runnin
 function parse(text: string | undefined): Note {
   try {
     const found: unknown = JSON.parse(text ?? 'null');
-    return found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried']))) ? (found as Note) : { runningAt: 0 };
+    if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried'])))) return found;
+    return { runningAt: 0, timeout: isRecord(found) && typeof found['timeout'] === 'number' ? found['timeout'] : 0 };
   } catch {
     return { runningAt: 0 };
   }
@@ -46,9 +67,9 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
   let hasWritten = false;
 
   async function write(entries: readonly (readonly [string, Note])[]): Promise<void> {
-    const textOf = (note: Note) => note && JSON.stringify(isRunning(note) ? { runningAt: clock.now() } : note);
+    const textOf = (note: Note) => note && JSON.stringify(isRunning(note) ? { ...note, runningAt: clock.now() } : note);
     const body = { metadata: { annotations: Object.fromEntries(entries.map(([node, note]) => [keyOf(node), textOf(note)])) } };
-    const options = { signal: AbortSignal.timeout(timeoutMilliseconds) };
+    const options = { signal: AbortSignal.timeout(requestMilliseconds) };
     const send = () => client.patch(resources.leases, lease, { type: 'merge', body }, options);
     await send().catch((error: unknown) =>
       isKubeError(error, 'NotFound')
@@ -83,19 +104,23 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
     },
 
     /**
-     * Returns a function that says whether no other call is at work on the node. Make a new one after it has rejected.
-     * It takes the start of the attempt that the Node shows as running, if any.
+     * Returns a function that reads the node's note. It takes the start of the attempt that the Node shows as running, if any.
+     *
+     * A silent process may only be cut off. It aborts its call at the timeout, so nobody repeats the call any sooner.
      */
-    watch(node: string, signal: AbortSignal) {
-      let last = { sign: '', since: 0 };
-      return async (started: string | undefined): Promise<{ readonly isFree: boolean; readonly carried?: Carried | undefined }> => {
+    watch(node: string, timeoutMilliseconds: number, signal: AbortSignal) {
+      const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
+      const silenceOf = measureSilence(clock, ownLimit);
+      return async (started: string | undefined): Promise<Finding> => {
         const unwritten = notes.get(node);
         const text = (await find(client, resources.leases, lease, signal))?.metadata?.annotations?.[keyOf(node)];
-        const [note, sign] = [unwritten === undefined ? parse(text) : unwritten, `${started} ${text}`];
-        if (sign !== last.sign) last = { sign, since: clock.monotonic() };
-        const isOver = started === undefined ? !isRunning(note) : note !== null && 'stopped' in note && note.stopped === started;
-        const carried = note !== null && 'carried' in note ? note.carried : undefined;
-        return { isFree: isOver || clock.monotonic() - last.since >= silenceMilliseconds, carried };
+        const note = unwritten === undefined ? parse(text) : unwritten;
+        const isSameAttempt = started !== undefined && note?.stopped === started;
+        const isOver = started === undefined ? !isRunning(note) : isSameAttempt;
+        const silence = silenceOf(`${started} ${text}`);
+        const limit = Math.max(ownLimit, note?.timeout ?? 0);
+        const silenceLimit = !isOver && silence >= shortestSilenceMilliseconds ? limit : undefined;
+        return { isFree: isOver || silence >= limit, silenceLimit, carried: note?.carried, isSameAttempt };
       };
     },
   };

@@ -1,12 +1,17 @@
 // Plays the agent for the option `update` of `runNodeRollout`. Whatever it decides on is read from the server, never from a cache.
-import { type Node, resources } from '@gardener-inplace/api';
+// A second call can ruin a machine and waiting cannot, so nothing that the API server or another replica does ends a call or repeats it.
+import { randomInt } from 'node:crypto';
+import { formatDuration, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
-import { decodeNode } from '@gardener-inplace/node-state';
-import { type Attempt, attemptPatch, readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
+import { attemptPatch, type Order, readiness } from '@gardener-inplace/node-state/agent';
+import { endPatch, mayStart, showsAttempt } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { find } from '../loop/live-nodes.js';
+import { mayPass } from './outage.js';
 import { type Carried, createSignsOfLife } from './signs-of-life.js';
+import { describeError } from './warnings.js';
 
 export type Update = (node: Node, target: string, signal: AbortSignal) => unknown;
 
@@ -17,15 +22,14 @@ interface UpdateOptions {
   readonly timeoutMilliseconds: number;
   readonly clock: Clock;
   readonly onWarning: (text: string) => void;
+  /** Whether a replica with another target is in charge. */
+  readonly isStandingBy: () => boolean;
 }
 
-interface Run {
+interface Run extends Order {
   readonly node: Node;
-  readonly claim: string;
-  readonly attempt: Attempt & { readonly target: string };
-  /** Aborts when the rollout no longer waits for this attempt. */
-  readonly givenUp: AbortController;
-  /** The outcome of the call that was made for the Node before this one. */
+  readonly target: string;
+  /** The outcome of an earlier call that could not be recorded. It takes the place of a new call. */
   readonly known: Carried | undefined;
 }
 
@@ -35,129 +39,181 @@ const lastRounds = 10;
 /** For how long the outcome of an update that deleted its Node is kept for the Node that registers next. */
 const carriedMilliseconds = 30 * 60_000;
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error)) || 'the update failed';
 const hostOf = ({ status }: Node): string | undefined => (status?.nodeInfo as { readonly systemUUID?: string } | undefined)?.systemUUID;
-const tooLate = 'the update did not finish in time';
+const durationText = (milliseconds: number): string => formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n);
 const never = new AbortController().signal;
 
-function claimOf(node: Node): string | undefined {
-  const { claim } = decodeNode(node).marks;
-  return claim && claimId(claim);
-}
-
-/** A node that someone has uncordoned may have pods again. */
 function isDue(node: Node): boolean {
   const { phase, marks } = decodeNode(node);
-  return (phase === 'Ready' || phase === 'Updating') && marks.cordoned && marks.claim !== undefined;
+  return (phase === 'Ready' || phase === 'Updating') && marks.claim !== undefined && mayStart(node);
 }
 
-/** The attempt has failed by its deadline, was retried, or was taken for crashed. A cached Node may still show an earlier one. */
-function isOvertaken({ attempt, claim }: Run, node: Node): boolean {
-  const { phase, marks } = decodeNode(node);
-  const later = Date.parse(marks.attempt?.started ?? '') - Date.parse(attempt.started);
-  return later > 0 || (later === 0 && (phase === 'Failed' || claimOf(node) !== claim));
+/**
+ * The start of a new attempt: later than the claim and the last attempt, even if this clock is behind. Attempts are told apart by their
+ * start, and two replicas may choose the same millisecond, so random digits follow.
+ */
+function startOf(node: Node, now: number): string {
+  const { claim, attempt } = decodeNode(node).marks;
+  const time = Math.max(now, ...[claim?.since, attempt?.started].map((earlier) => Date.parse(earlier ?? '') + 1 || 0));
+  return new Date(time).toISOString().replace('Z', `${String(randomInt(1_000_000)).padStart(6, '0')}Z`);
 }
 
-export function startUpdates({ client, lease, update, timeoutMilliseconds, clock, onWarning }: UpdateOptions, stop: AbortSignal) {
+export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
+  const { client, lease, update, timeoutMilliseconds, clock, onWarning, isStandingBy } = options;
   const life = createSignsOfLife(client, { namespace: lease.namespace, name: `${lease.name}-updates` }, clock);
-  const [broken, closing, closed] = [new AbortController(), new AbortController(), new AbortController()];
-  const signal = AbortSignal.any([stop, broken.signal]);
-  const renewing = life.renew(closed.signal, (error) => onWarning(`cannot show that updates are running: ${messageOf(error)}; retrying`));
+  const closing = new AbortController();
+  const closed = new AbortController();
+  const renewing = life.renew(closed.signal, (error) =>
+    onWarning(`cannot show that updates are running: ${describeError(error)}; retrying`),
+  );
   const workers = new Map<string, Promise<void>>();
-  const runs = new Map<string, Run>();
+  /** The nodes whose call is running, or whose outcome is not recorded yet. */
+  const busy = new Set<string>();
+  const read = (name: string, signal = never) => find<Node>(client, resources.nodes, { name }, signal);
   const patch = (name: string, body: object) => client.patch<Node>(resources.nodes, { name }, { type: 'merge', body });
-  /** Later than what it answers, even if this clock is behind. */
-  const after = (...times: readonly (string | undefined)[]): string =>
-    new Date(Math.max(clock.now(), ...times.map((time) => Date.parse(time ?? '') + 1 || 0))).toISOString();
-  const isStopping = (): boolean => signal.aborted || closing.signal.aborted;
+  const isStopping = (): boolean => stop.aborted || closing.signal.aborted;
 
-  async function persist<T>(name: string, step: () => Promise<T>, roundsWhenStopping: number): Promise<T | undefined> {
-    for (let [round, left] = [0, roundsWhenStopping]; ; round += 1) {
+  /** Repeats a step until it succeeds. Resolves to undefined if it gives up. */
+  async function persist<T>(name: string, step: () => Promise<T>, givesUp: (error: unknown) => boolean): Promise<T | undefined> {
+    for (let round = 0; ; round += 1) {
       try {
         return await step();
       } catch (error) {
-        if (isStopping() && (left -= 1) < 0) return undefined;
-        if (!isKubeError(error) || error.code !== 409) onWarning(`node/${name}: ${messageOf(error)}; retrying`);
+        if (givesUp(error)) return undefined;
+        if (!isKubeError(error) || error.code !== 409) onWarning(`node/${name}: ${describeError(error)}; retrying`);
         await sleep(clock, Math.min(pollMilliseconds, 20 * 2 ** round));
       }
     }
   }
 
-  /** Of several replicas, the one whose patch is stored makes the attempt. */
+  /** Waits until no other call is at work on the node. Of several replicas, the one whose patch is stored makes the attempt. */
   async function begin(name: string): Promise<Run | undefined> {
-    await life.prove();
-    const look = life.watch(name, signal);
-    for (; !isStopping(); await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal)) {
-      const node = await find<Node>(client, resources.nodes, { name }, signal);
+    const look = life.watch(name, timeoutMilliseconds, stop);
+    /** The last attempt whose patch may have been stored, although no answer came. */
+    let sent: Run | undefined;
+    let hasWarned = false;
+
+    async function tryOnce(): Promise<Run | 'wait' | undefined> {
+      await life.prove();
+      const node = await read(name, stop);
       if (node === undefined || !isDue(node)) return undefined;
+      if (sent !== undefined && showsAttempt(node, sent)) return { ...sent, node };
+      if (isStandingBy()) return undefined;
       const { phase, marks } = decodeNode(node);
-      const { isFree, carried } = await look(phase === 'Updating' ? marks.attempt.started : undefined);
-      if (!isFree) continue;
-      const [claim, bootID] = [marks.claim!, node.status?.nodeInfo?.bootID || 'unknown'];
-      const attempt = { target: claim.target, bootID, started: after(claim.since, marks.attempt?.started) };
-      const begun = await patch(name, attemptPatch(node, attempt));
-      const isCarried = carried?.target === claim.target && clock.now() < carried.until && carried.host === hostOf(node);
-      return { node: begun, claim: claimId(claim), attempt, givenUp: new AbortController(), known: isCarried ? carried : undefined };
+      // Once the Node has changed, a patch that is still on its way conflicts.
+      if (node.metadata?.resourceVersion !== sent?.node.metadata?.resourceVersion) sent = undefined;
+      const { isFree, silenceLimit, carried, isSameAttempt } = await look(phase === 'Updating' ? marks.attempt.started : undefined);
+      if (silenceLimit !== undefined && !hasWarned)
+        onWarning(
+          `node/${name}: the process that updates it is silent; the update is repeated after ${durationText(silenceLimit)} of silence`,
+        );
+      hasWarned = silenceLimit !== undefined;
+      if (!isFree) return 'wait';
+      const { target } = marks.claim!;
+      const attempt = { target, bootID: node.status?.nodeInfo?.bootID || 'unknown', started: startOf(node, clock.now()) };
+      const isKnown = carried?.target === target && (isSameAttempt || isSuccessor(node, carried));
+      const { vocabulary } = readiness(node);
+      sent ??= { node, target, claim: claimId(marks.claim!), vocabulary, attempt, known: isKnown ? carried : undefined };
+      return { ...sent, node: await patch(name, attemptPatch(node, sent.attempt)) };
     }
+
+    while (!isStopping()) {
+      const found = await persist(name, tryOnce, isStopping);
+      if (found === undefined) break;
+      if (found !== 'wait') return found;
+      await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal);
+    }
+    // If its patch was stored, other replicas need not wait for a call that was never made.
+    if (sent !== undefined && isStopping()) life.note(name, { stopped: sent.attempt.started, ...(sent.known && { carried: sent.known }) });
     return undefined;
   }
 
+  /** Whether the Node has registered in place of one that an update deleted. The server's time holds if this clock is ahead. */
+  function isSuccessor(node: Node, { host, until }: Carried): boolean {
+    const registered = Date.parse(node.metadata?.creationTimestamp ?? '');
+    return host === hostOf(node) && (clock.now() < until || registered < until);
+  }
+
+  /** Fails the node while its call goes on. A late success still counts. */
+  async function recordTimeout(run: Run): Promise<void> {
+    const node = await read(nameOf(run.node));
+    if (node === undefined || !showsAttempt(node, run) || decodeNode(node).phase !== 'Updating') return;
+    const next = transitionNode(node, 'deadline-passed', { now: new Date(clock.now()), vocabulary: run.vocabulary });
+    for (const { body } of next.ok ? next.patches : []) await patch(nameOf(node), body);
+  }
+
   /** Resolves to false if the Node that was updated is gone, or has lost its marks. */
-  async function record({ node: begun, claim, attempt }: Run, failure: string | undefined): Promise<boolean> {
-    const node = await find<Node>(client, resources.nodes, { name: nameOf(begun) }, never);
-    if (node === undefined || node.metadata?.uid !== begun.metadata?.uid) return false;
-    const [shown, isStanding] = [readiness(node).attempt, claimOf(node) === claim];
-    if (shown?.started === attempt.started ? shown.ended !== undefined : !isStanding) return shown !== undefined;
-    const ended = { ...attempt, ended: after(attempt.started) };
-    const result = failure === undefined ? ({ result: 'successful' } as const) : ({ result: 'failed', message: failure } as const);
-    // After a retry the result would count for an attempt that has not been made.
-    const body = isStanding ? resultPatch(node, readiness(begun).vocabulary, { ...result, attempt: ended }) : attemptPatch(node, ended);
+  async function record(run: Run, failure: string | undefined): Promise<boolean> {
+    const node = await read(nameOf(run.node));
+    if (node === undefined || node.metadata?.uid !== run.node.metadata?.uid) return false;
+    const { attempt: shown } = readiness(node);
+    // A result would return the node to service while the replica that took over is updating it.
+    if (Date.parse(shown?.started ?? '') > Date.parse(run.attempt.started)) return true;
+    const body = endPatch(node, run, clock.now(), failure, (result) => result);
+    if (body === undefined) return shown !== undefined;
     await patch(nameOf(node), body);
     return true;
   }
 
-  async function serve(name: string): Promise<void> {
-    const run = await persist(name, () => begin(name), 0);
-    if (run === undefined) return;
-    const { node, attempt, givenUp, known } = run;
-    runs.set(name, run);
-    life.note(name, { runningAt: clock.now() });
-    const deadline = clock.startTimer(timeoutMilliseconds, () => givenUp.abort(new Error(tooLate)));
-    let failure = known?.failure;
+  /** Resolves to the message of the failure, if there is one, or to `stopped` if the rollout's signal has interrupted the call. */
+  async function call(run: Run): Promise<{ readonly failure?: string | undefined } | 'stopped'> {
+    const name = nameOf(run.node);
+    const overdue = new AbortController();
+    let hasEnded = false;
+    let recording: Promise<void> | undefined;
+    const deadline = clock.startTimer(timeoutMilliseconds, () => {
+      overdue.abort(new Error('the update did not finish in time'));
+      recording = persist(
+        name,
+        () => recordTimeout(run),
+        () => hasEnded,
+      );
+    });
     try {
-      if (known === undefined) await update(node, attempt.target, AbortSignal.any([signal, givenUp.signal]));
+      await update(run.node, run.target, AbortSignal.any([stop, overdue.signal]));
+      return {};
     } catch (error) {
-      // It was interrupted, as by a crash.
-      if (signal.aborted) return life.note(name, { stopped: attempt.started });
-      failure = messageOf(givenUp.signal.aborted ? givenUp.signal.reason : error);
-      onWarning(`node/${name}: the update to ${attempt.target} failed: ${failure}`);
+      if (stop.aborted) return 'stopped';
+      const failure = describeError(overdue.signal.aborted ? overdue.signal.reason : error);
+      onWarning(`node/${name}: the update to ${run.target} failed: ${failure}`);
+      return { failure };
     } finally {
+      hasEnded = true;
       deadline.cancel();
+      await recording;
     }
-    const isRecorded = await persist(name, () => record(run, failure), lastRounds);
-    const carried = {
-      target: attempt.target,
-      failure: failure?.slice(0, 200),
-      host: hostOf(node),
-      until: clock.now() + carriedMilliseconds,
-    };
-    life.note(name, isRecorded === true ? null : { carried });
+  }
+
+  async function serve(name: string): Promise<void> {
+    const run = await begin(name);
+    if (run === undefined) return;
+    const stopped = run.attempt.started;
+    busy.add(name);
+    life.note(name, { runningAt: clock.now(), timeout: timeoutMilliseconds });
+    const outcome = run.known ?? (await call(run));
+    if (outcome === 'stopped') return life.note(name, { stopped });
+    // An outcome that is dropped means a second call, so it outlasts any outage.
+    let roundsLeft = lastRounds;
+    const givesUp = (error: unknown): boolean => (stop.aborted || (isStopping() && !mayPass(error))) && (roundsLeft -= 1) < 0;
+    if (await persist(name, () => record(run, outcome.failure), givesUp)) return life.note(name, null);
+    const until = clock.now() + carriedMilliseconds;
+    life.note(name, { stopped, carried: { target: run.target, failure: outcome.failure?.slice(0, 200), host: hostOf(run.node), until } });
   }
 
   return {
+    isBusy: (): boolean => busy.size > 0,
     /** Takes the pool's nodes of each plan as hints. */
     follow(nodes: readonly Node[]): void {
       for (const node of nodes) {
-        const [name, run] = [nameOf(node), runs.get(nameOf(node))];
-        if (run !== undefined && isOvertaken(run, node)) run.givenUp.abort(new Error(tooLate));
+        const name = nameOf(node);
         if (workers.has(name) || !isDue(node)) continue;
-        const forget = (): void => void (workers.delete(name), runs.delete(name));
+        const forget = (): void => void (workers.delete(name), busy.delete(name));
         workers.set(name, serve(name).finally(forget));
       }
     },
-    /** Begins no further update, and waits for those that are running. If the rollout has ended with an error, they are aborted. */
-    async close(isBroken: boolean): Promise<void> {
-      for (const each of isBroken ? [broken, closing] : [closing]) each.abort();
+    /** Begins no further update, and waits for those that are running. */
+    async close(): Promise<void> {
+      closing.abort();
       try {
         await Promise.all(workers.values());
       } finally {

@@ -46,6 +46,7 @@ async function goOnFrom(state: StoredState) {
       lease: { namespace: 'kube-system', name: 'firmware' },
       target: 'v2',
       update: (node) => updated.push(nameOf(node)),
+      onWarning: () => undefined,
       onApplied: (applied) => void (plan = applied),
     },
     stopping.signal,

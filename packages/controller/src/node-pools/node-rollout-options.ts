@@ -1,0 +1,115 @@
+import { isRecord, marks, nearestName, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
+import { sameContent } from '@gardener-inplace/api/helpers';
+import type { KubeClient } from '@gardener-inplace/kube-runtime';
+import type { Gate, NodesPlan, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';
+import { policySchema } from '@gardener-inplace/rollout/policy';
+import { refuseCommands, refuseTypos } from '../calls/policy.js';
+import type { ConductorOptions } from './conductor.js';
+import { isLabel } from './reader.js';
+
+type GateFacts = Parameters<Gate>[1];
+
+/**
+ * The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited options are those of a conductor.
+ *
+ * `N` is your type for a Node, such as `V1Node`. A node has all of its fields, but its times are RFC 3339 strings, not Dates.
+ */
+export interface NodeRolloutOptions<N = unknown> extends Pick<
+  ConductorOptions,
+  'clock' | 'recorder' | 'metrics' | 'onWatching' | 'onAnswer'
+> {
+  /** API server that holds Nodes and Pods. */
+  readonly client: KubeClient;
+  /** A node with all of these labels belongs to the pool. At least one is required. Pools must not overlap. */
+  readonly labels: Readonly<Record<string, string>>;
+  /** The Lease that holds the record, one per pool. It is created if it is missing. Its name is the pool's name in metrics and Events. */
+  readonly lease: { readonly namespace: string; readonly name: string };
+  /**
+   * What the nodes are to run, such as a version. A function is asked at least every 10 seconds. If replicas disagree, the target that was
+   * set last wins for as long as its replica runs.
+   */
+  readonly target: string | (() => string);
+  /**
+   * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is called once per attempt, and again only after
+   * a stop, a crash or a retry. `signal` aborts at the policy's `updateTimeout` and when the rollout's own signal does, and for no other
+   * reason. Default: agents update the nodes.
+   */
+  readonly update?:
+    | ((node: Node & N & { readonly metadata: { readonly name: string } }, target: string, signal: AbortSignal) => unknown)
+    | undefined;
+  /** The limit and the rollout policy, such as `{ maxUnavailable: 2, window: 'Mon-Thu 22:00-04:00' }`. Default: one node at a time. */
+  readonly policy?: PoolPolicy | undefined;
+  /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
+  readonly gates?: readonly Gate<GateFacts, N>[] | undefined;
+  /** Whether a node runs the target, for example by its kubelet version. Default: whether a rollout has updated it to the target. */
+  readonly isUpdated?: ((node: Node & N, target: string) => boolean) | undefined;
+  /** Returns the nodes that the rollout goes on without, by name. It is asked as often as `target`. Default: none. */
+  readonly setAside?: (() => NodesSnapshot['setAside']) | undefined;
+  /** Whether to end with this plan. Default: never, so new targets and new nodes are rolled out too. */
+  readonly isFinal?: ((plan: NodesPlan) => boolean) | undefined;
+  /** Called when the record of a plan is stored and its decisions have been sent, with the snapshot that holds its target. */
+  readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
+  /** Called when an update or a request fails, the pool is empty, or it needs a person. Default: they are written to standard error. */
+  readonly onWarning?: ((text: string) => void) | undefined;
+}
+
+const optionNames = Object.keys({
+  client: true,
+  labels: true,
+  lease: true,
+  target: true,
+  update: true,
+  policy: true,
+  gates: true,
+  isUpdated: true,
+  setAside: true,
+  isFinal: true,
+  onApplied: true,
+  onWarning: true,
+  clock: true,
+  recorder: true,
+  metrics: true,
+  onWatching: true,
+  onAnswer: true,
+} satisfies Record<keyof NodeRolloutOptions, true>);
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** @throws TypeError for the first mistake. */
+export function requireValidOptions(options: NodeRolloutOptions, signal: unknown): void {
+  const [misplaced] = isRecord(options) ? ignoredOptions(options, signal) : [];
+  if (misplaced !== undefined) throw new TypeError(`runNodeRollout: ${misplaced}`);
+  requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
+  const { labels, lease, update } = options;
+  requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
+  if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
+    throw new TypeError('runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.');
+  if (Object.keys(labels).length === 0) throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
+  if (Object.hasOwn(labels, marks.pool)) throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
+  refuseCommands('runNodeRollout', options.policy ?? {});
+  refuseTypos('runNodeRollout', options.policy ?? {});
+  if (update !== undefined && typeof update !== 'function') throw new TypeError('runNodeRollout: "update" must be a function.');
+  if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal))
+    throw new TypeError('runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.');
+}
+
+/**
+ * Options that ask for care, and would be ignored. Other unknown options are allowed, because callers spread their own settings into
+ * them. So is a policy key that the policy has too.
+ */
+function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
+  const policy = isRecord(options['policy']) ? options['policy'] : {};
+  const policyKeys = Object.keys(policySchema.properties);
+  if (options['signal'] !== undefined && signal === undefined) yield '"signal" is not an option; pass it as the second argument.';
+  const stated = Object.entries(options).filter(([key, value]) => value !== undefined && !optionNames.includes(key));
+  for (const [key, value] of stated) {
+    if (value && nearestName(key, ['dryRun']) !== undefined)
+      yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
+    const [asOption] = nearMisses({ [key]: value }, optionNames, 'option');
+    const [asPolicyKey] = nearMisses({ [key]: value }, policyKeys, 'option');
+    if (policyKeys.includes(key)) {
+      if (!sameContent(value, policy[key])) yield `"${key}" is a key of the policy; write policy: { ${key}: … }.`;
+    } else if (asOption !== undefined) yield asOption;
+    else if (asPolicyKey !== undefined) yield `${asPolicyKey} That is a key of "policy".`;
+  }
+}

@@ -1,0 +1,57 @@
+// What `runNodeRollout` tells the person who runs it.
+import type { Clock } from '@gardener-inplace/kube-runtime';
+
+const repeatMilliseconds = 5 * 60_000;
+
+/** Writes to standard error. Plans and retries repeat their warnings, so the same one is written only every five minutes. */
+export function warnOnStandardError(pool: string, clock: Pick<Clock, 'monotonic'>): (text: string) => void {
+  const written = new Map<string, number>();
+  return (text) => {
+    const now = clock.monotonic();
+    for (const [earlier, at] of written) if (now - at >= repeatMilliseconds) written.delete(earlier);
+    if (written.has(text)) return;
+    written.set(text, now);
+    process.stderr.write(`warning: pool ${pool}: ${text}\n`);
+  };
+}
+
+const mostCauses = 8;
+const longestObject = 500;
+const secretKey = /pass|secret|token|key|auth|cookie|credential/i;
+
+/** The message of a thrown value, followed by those of its causes: `fetch failed: connect ECONNREFUSED 127.0.0.1:443`. */
+export function describeError(thrown: unknown): string {
+  const chain = new Set([thrown]);
+  const messages: string[] = [];
+  for (const each of chain) {
+    const message = messageOf(each);
+    if (!messages.some((earlier) => earlier.includes(message))) messages.push(message);
+    for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
+  }
+  return messages.filter((message) => message !== '').join(': ') || 'no reason was given';
+}
+
+/** A connection that fails on several addresses has no message, but an error for each. */
+function causesOf(thrown: unknown): readonly unknown[] {
+  const { cause } = Object(thrown) as { readonly cause?: unknown };
+  return [...(thrown instanceof AggregateError ? (thrown.errors as unknown[]) : []), cause];
+}
+
+function messageOf(thrown: unknown): string {
+  if (thrown === undefined || thrown === null) return '';
+  if (typeof thrown !== 'object') return String(thrown as string);
+  const { message, code } = thrown as { readonly message?: unknown; readonly code?: unknown };
+  if (typeof message !== 'string') return fieldsOf(thrown);
+  return typeof code === 'string' && !message.includes(code) ? `${message} (${code})`.trim() : message;
+}
+
+/** The text is stored on the Node, so it leaves out what may be a credential. */
+function fieldsOf(thrown: object): string {
+  if (thrown instanceof Response) return `HTTP ${thrown.status} ${thrown.statusText}`.trim();
+  try {
+    const withoutSecrets = (key: string, value: unknown): unknown => (key === 'cause' || secretKey.test(key) ? undefined : value);
+    return JSON.stringify(thrown, withoutSecrets).slice(0, longestObject);
+  } catch {
+    return 'an object that cannot be printed';
+  }
+}

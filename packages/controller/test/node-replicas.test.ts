@@ -1,0 +1,285 @@
+// Replicas of `runNodeRollout` with updates that take a quarter of an hour, amid outages, crashes and wrong clocks. Time is virtual.
+import { type Node, resources } from '@gardener-inplace/api';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { type Clock, createKubeClient, type Occurrence, sleep } from '@gardener-inplace/kube-runtime';
+import { decodeNode } from '@gardener-inplace/node-state';
+import type { NodesPlan } from '@gardener-inplace/rollout';
+import { createVirtualTime } from '@gardener-inplace/simulation';
+import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { type NodeRolloutOptions, runNodeRollout } from '../src/index.js';
+
+const minute = 60_000;
+
+interface Flash {
+  readonly replica: string;
+  readonly target: string;
+  readonly begun: number;
+  end?: 'finished' | 'aborted';
+}
+
+interface Replica extends Partial<NodeRolloutOptions> {
+  readonly minutesAhead?: number;
+  readonly flashMinutes?: number;
+  readonly ignoresSignal?: boolean;
+}
+
+let time: ReturnType<typeof createVirtualTime>;
+let cluster: TestCluster;
+let flashes: Flash[];
+let stops: (() => Promise<unknown>)[];
+let phases: Set<string>;
+
+const node = (): Node => cluster.store.get(resources.nodes, { name: 'a' }) as Node;
+const phase = (): string => decodeNode(node()).phase;
+const summary = (): string[] => flashes.map(({ replica, target, end }) => `${replica} ${target} ${end}`);
+const minutesBetweenFlashes = (): number => Math.floor((flashes[1]!.begun - flashes[0]!.begun) / minute);
+const cutOff = (userAgent?: string) =>
+  cluster.faults.add({ match: { ...(userAgent && { userAgent }) }, effect: { type: 'error', code: 503 } });
+
+beforeEach(async () => {
+  time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
+  cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
+  [flashes, stops, phases] = [[], [], new Set()];
+  const status = { conditions: [{ type: 'Ready', status: 'True' }] };
+  cluster.store.put(resources.nodes, { metadata: { name: 'a', labels: { pool: 'metal' } }, status });
+  cluster.onWrite(() => void phases.add(phase()));
+});
+
+afterEach(async () => {
+  let isStopped = false;
+  const stopping = Promise.all(stops.map((stop) => stop())).finally(() => (isStopped = true));
+  await until(() => isStopped);
+  await stopping;
+  await cluster.stop();
+});
+
+/** Lets time pass until the condition holds, for at most so many minutes. */
+async function until(condition: () => unknown, minutes = 90): Promise<void> {
+  let isOver = false;
+  const timer = time.clock.startTimer(minutes * minute, () => (isOver = true));
+  await time.runUntil(() => isOver || Boolean(condition()));
+  timer.cancel();
+}
+
+const pass = (minutes: number): Promise<void> => until(() => false, minutes);
+
+async function start(name: string, { minutesAhead = 0, flashMinutes = 15, ignoresSignal = false, ...more }: Replica = {}) {
+  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: name });
+  const clock: Clock = { ...time.clock, now: () => time.clock.now() + minutesAhead * minute };
+  const stopping = new AbortController();
+  const seen = {
+    plan: undefined as NodesPlan | undefined,
+    warnings: [] as string[],
+    events: [] as Occurrence[],
+    error: undefined as unknown,
+  };
+
+  async function update(found: Node, target: string, signal: AbortSignal): Promise<void> {
+    if (nameOf(found) !== 'a') return;
+    const flash: Flash = { replica: name, target, begun: time.clock.now() };
+    flashes.push(flash);
+    await sleep(clock, flashMinutes * minute, ignoresSignal ? stopping.signal : signal);
+    flash.end = signal.aborted && !ignoresSignal ? 'aborted' : 'finished';
+    if (flash.end === 'aborted') throw signal.reason;
+  }
+
+  const options: NodeRolloutOptions = {
+    client: time.observe(connection),
+    clock,
+    labels: { pool: 'metal' },
+    lease: { namespace: 'kube-system', name: 'metal' },
+    target: 'v2',
+    update,
+    recorder: { record: (event) => void seen.events.push(event), flush: async () => undefined, stop: async () => undefined },
+    onApplied: (plan) => void (seen.plan = plan),
+    onWarning: (text) => void seen.warnings.push(text),
+    ...more,
+  };
+  const running = runNodeRollout(options, stopping.signal).catch((error: unknown) => (seen.error = error));
+  let stopped: Promise<unknown> | undefined;
+  const stop = () => (stopping.abort(), (stopped ??= running.then(() => connection.close())));
+  stops.push(stop);
+  /** Nothing that it does afterwards reaches the server. */
+  const kill = (): void => void (cutOff(name), stop());
+  return Object.assign(seen, { stop, kill });
+}
+
+const flashing = (): Promise<void> => until(() => flashes.length > 0);
+
+describe('an outage of the API server', () => {
+  it.each([13, 45])('of %i minutes neither aborts nor repeats an update, and the rollout ends', async (minutes) => {
+    const replica = await start('one');
+    await flashing();
+    const end = cutOff();
+    await pass(minutes);
+    end();
+    await until(() => replica.plan?.isComplete ?? replica.error);
+    expect([summary(), replica.plan?.isComplete, replica.error]).toEqual([['one v2 finished'], true, undefined]);
+    expect(phases).not.toContain('Failed');
+  });
+
+  it('still ends a rollout in which no update is running', async () => {
+    const replica = await start('one', { flashMinutes: 0 });
+    await until(() => replica.plan?.isComplete);
+    cutOff();
+    await until(() => replica.error, 15);
+    expect(replica.error).toMatchObject({ code: 503 });
+  });
+
+  it('is no silence for a replica that is back first', async () => {
+    const policy = { updateTimeout: '4m' };
+    await start('one', { policy, flashMinutes: 3 });
+    await flashing();
+    const other = await start('two', { policy });
+    await pass(1);
+    const [endForOne, endForTwo] = [cutOff('one'), cutOff('two')];
+    await pass(8);
+    endForTwo();
+    await pass(1);
+    endForOne();
+    await until(() => other.plan?.isComplete);
+    expect([summary(), other.plan?.isComplete]).toEqual([['one v2 finished'], true]);
+  });
+
+  it('that hides the answer to the first patch of an attempt costs no wait', async () => {
+    cluster.onWrite(() => {
+      if (phase() !== 'Ready') return;
+      cluster.faults.add({ match: { verb: 'patch', resource: 'nodes' }, times: 1, effect: { type: 'error', code: 500, afterWrite: true } });
+    });
+    const replica = await start('one', { flashMinutes: 0 });
+    await until(() => replica.plan?.isComplete, 5);
+    expect([summary(), replica.plan?.isComplete]).toEqual([['one v2 finished'], true]);
+  });
+});
+
+describe('another replica', () => {
+  it.each([25, -25])('whose clock is %i minutes ahead neither fails, aborts nor repeats an update', async (minutesAhead) => {
+    const first = await start('one');
+    await flashing();
+    await start('two', { minutesAhead });
+    await until(() => first.plan?.isComplete);
+    expect([summary(), first.plan?.isComplete]).toEqual([['one v2 finished'], true]);
+    expect(phases).not.toContain('Failed');
+  });
+
+  it('waits for one that is cut off for less than the timeout', async () => {
+    await start('one');
+    await flashing();
+    const other = await start('two');
+    const end = cutOff('one');
+    await pass(19);
+    end();
+    await until(() => other.plan?.isComplete);
+    expect([summary(), other.plan?.isComplete]).toEqual([['one v2 finished'], true]);
+  });
+
+  it.each([
+    ['the same timeout', '20m'],
+    ['a shorter timeout', '5m'],
+  ])('with %s repeats the update of a killed one after the timeout of that one, and says so', async (_, updateTimeout) => {
+    const first = await start('one');
+    await flashing();
+    await pass(0.1);
+    first.kill();
+    const other = await start('two', { flashMinutes: 1, policy: { updateTimeout } });
+    await until(() => other.plan?.isComplete);
+    expect([summary(), minutesBetweenFlashes(), other.plan?.isComplete]).toEqual([['one v2 aborted', 'two v2 finished'], 20, true]);
+    expect(other.warnings).toEqual(['node/a: the process that updates it is silent; the update is repeated after 20m0s of silence']);
+  });
+
+  it('repeats the update of one that has stopped at once', async () => {
+    const first = await start('one');
+    await flashing();
+    void first.stop();
+    const other = await start('two', { flashMinutes: 1 });
+    await until(() => other.plan?.isComplete);
+    expect([summary(), minutesBetweenFlashes()]).toEqual([['one v2 aborted', 'two v2 finished'], 0]);
+  });
+
+  it('keeps the node that it has taken over when the first comes back with a result', async () => {
+    await start('one');
+    await flashing();
+    const other = await start('two');
+    const end = cutOff('one');
+    await until(() => flashes.length === 2);
+    end();
+    await pass(5);
+    expect(phase()).toBe('Updating');
+    await until(() => other.plan?.isComplete);
+    expect(other.plan?.isComplete).toBe(true);
+  });
+});
+
+it('an update that outlasts its timeout fails the node while it runs, and its late success counts', async () => {
+  const replica = await start('one', { flashMinutes: 8, ignoresSignal: true, policy: { updateTimeout: '5m' } });
+  await flashing();
+  await pass(4.5);
+  expect(phase()).toBe('Updating');
+  await pass(1);
+  expect(decodeNode(node())).toMatchObject({ phase: 'Failed', marks: { failureMessage: 'The update did not finish in time' } });
+  expect(replica.events.map(({ reason }) => reason)).toContain('UpdateFailed');
+  await until(() => replica.plan?.isComplete);
+  expect([summary(), replica.plan?.isComplete]).toEqual([['one v2 finished'], true]);
+});
+
+it('an error of the rollout is thrown once the running update has ended and is recorded', async () => {
+  let target = 'v2';
+  const replica = await start('one', { target: () => target, flashMinutes: 3 });
+  await flashing();
+  target = '';
+  await until(() => replica.error);
+  expect([summary(), phase(), String(replica.error)]).toEqual([
+    ['one v2 finished'],
+    'Succeeded',
+    expect.stringContaining('"target" must be'),
+  ]);
+  expect(replica.warnings).toEqual([expect.stringContaining('the rollout ends once its running updates have')]);
+});
+
+describe('replicas with different targets', () => {
+  const reached = (): string | undefined => node().metadata?.annotations?.['inplace.gardener.cloud/reached-target'];
+
+  it('leave the pool to the newer one, and hardly write', async () => {
+    const older = await start('old', { flashMinutes: 1 });
+    await flashing();
+    const newer = await start('new', { target: 'v3', flashMinutes: 1 });
+    await until(() => newer.plan?.isComplete, 10);
+    let writes = 0;
+    cluster.onWrite(() => void (writes += 1));
+    await pass(30);
+    expect([summary(), reached()]).toEqual([['old v2 finished', 'new v3 finished'], 'v3']);
+    expect(older.warnings).toEqual([expect.stringContaining('changed the target from v2 to v3; this one stands by')]);
+    expect(writes).toBeLessThan(25);
+  });
+
+  it('settle on one target if they start together', async () => {
+    await Promise.all([start('one', { flashMinutes: 1 }), start('two', { target: 'v3', flashMinutes: 1 })]);
+    await pass(10);
+    expect(flashes.length).toBeLessThanOrEqual(2);
+    expect([phase(), reached()]).toEqual(['Idle', flashes.at(-1)?.target]);
+  });
+
+  it('go back to the older one when the newer one is gone', async () => {
+    const older = await start('old', { flashMinutes: 0 });
+    await until(() => older.plan?.isComplete);
+    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
+    await until(() => newer.plan?.isComplete);
+    await pass(1);
+    newer.kill();
+    await until(() => reached() === 'v2', 6);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'old v2 finished']);
+  });
+
+  it('work together again once both have learnt the new target', async () => {
+    const targets = { one: 'v2', two: 'v2' };
+    const first = await start('one', { target: () => targets.one, flashMinutes: 0 });
+    const second = await start('two', { target: () => targets.two, flashMinutes: 0 });
+    await until(() => first.plan?.isComplete && second.plan?.isComplete);
+    targets.one = 'v3';
+    await pass(3);
+    [targets.two, second.plan] = ['v3', undefined];
+    await pass(1);
+    expect([flashes.map(({ target }) => target), second.plan]).toEqual([['v2', 'v3'], expect.objectContaining({ isComplete: true })]);
+  });
+});
