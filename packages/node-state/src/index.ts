@@ -27,4 +27,5 @@ export {
 } from './node/transitions.js';
 export type { CheckedObject, ObjectInput } from './objects/read.js';
 export type { ObjectName, PatchWrite, Store } from './objects/write.js';
-export { decodeNode, lint, transitionNode, type TransitionNodeOptions } from './public/nodes.js';
+export { decodeNode, lint } from './public/nodes.js';
+export { transitionNode, type TransitionNodeOptions } from './public/transition-node.js';

@@ -156,6 +156,7 @@ describe('transitionNode', () => {
   it.each([
     [bare, 'slot-granted', { now }, 'the option "target" is required'],
     [bare, 'retargeted', { now, target: '' }, 'target must be a non-empty string'],
+    [bare, 'slot-granted', { now, target: 'v'.repeat(254) }, 'target must have at most 200 characters'],
     [bare, 'drained', undefined, 'the option "now" is required'],
     [bare, 'drained', { now: 'noon' }, 'transitionNode: now'],
     [bare, 'drained', { now, vocabluary: 'gep' }, 'did you mean "vocabulary"?'],

@@ -43,7 +43,7 @@ export interface Claim {
 }
 
 /** A claim goes into the pool record, and a kubelet can write an annotation of any length. */
-const longestTarget = 200;
+export const longestTarget = 200;
 
 const momentOf = (text: unknown): string | undefined => (typeof text === 'string' && isMoment(text) ? text : undefined);
 

@@ -232,7 +232,12 @@ const table = [
   row('Succeeded', 'move-seen', 'machine-controller-manager', 'Idle', byActor, 'machine-controller-manager cleans up what it wrote'),
 ];
 
-/** What can happen to a node. */
+/**
+ * What can happen to a node. Hover over a call of `transitionNode` to see who sends its event, and when.
+ *
+ * In a usual update your controller sends `template-changed`, `slot-granted` and `drained`. The node's agent sends `attempt-started`, and
+ * then `update-succeeded` or `update-failed`. Your controller ends it with `move-seen`.
+ */
 export type NodeEvent = (typeof table)[number]['on'];
 
 /** The component or user that causes a transition. */

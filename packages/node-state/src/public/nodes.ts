@@ -1,24 +1,14 @@
 // The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
-import {
-  type InputOptions,
-  marks as names,
-  nearestName,
-  nearMisses,
-  type Node,
-  requireOptions,
-  requireTimestamp,
-  toPlain,
-} from '@gardener-inplace/api';
+import { type InputOptions, type Node, requireOptions, requireTimestamp, toPlain } from '@gardener-inplace/api';
 import * as agent from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import * as decode from '../node/decode.js';
 import * as encode from '../node/encode.js';
 import * as linter from '../node/lint.js';
 import * as marks from '../node/marks.js';
-import * as next from '../node/next.js';
 import * as staging from '../node/staging.js';
 import type { NodePatch } from '../node/patch.js';
-import { type Effect, type NodeEvent, transitions } from '../node/transitions.js';
+import type { Effect } from '../node/transitions.js';
 import type { Leader } from '../node/lint.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
 
@@ -45,62 +35,6 @@ type NarrowedState = decode.NodeState &
  * @example decodeNode(node).phase // 'Draining'
  */
 export const decodeNode = (node: ObjectInput<Node>): NarrowedState => decode.decodeNode(readableNode(node)) as NarrowedState;
-
-/** Options of `transitionNode`. */
-export interface TransitionNodeOptions {
-  /** The current time. */
-  readonly now: string | Date;
-  /**
-   * Your name for what the node is updated to, such as a version. Required for `slot-granted` and `retargeted`. Default for other events:
-   * the target that the node already has.
-   */
-  readonly target?: string | undefined;
-  /** Why the update failed, or why the drain was given up. Default: a general sentence. */
-  readonly message?: string | undefined;
-  /** How ready marks and results are written. Default: `gep` if the node has such a label of GEP-0031, otherwise `shipped`. */
-  readonly vocabulary?: 'gep' | 'shipped' | undefined;
-  /** Name that is recorded with the cordon. A cordon of another owner is never removed. Default: `gardener-inplace`. */
-  readonly owner?: string | undefined;
-}
-
-const optionNames: readonly (keyof TransitionNodeOptions)[] = ['now', 'target', 'message', 'vocabulary', 'owner'];
-
-/**
- * The next phase of a node after an event, and the patches that take it there. It covers the events of the orchestrator, the agent and the
- * user; `possibleTransitions` lists them. It does not drain the node or keep to a limit: the planners do that for a pool.
- *
- * @throws TypeError if the node has no name, the event does not exist, or an option is missing, misspelt or invalid.
- * @example transitionNode(node, 'slot-granted', { now: new Date(), target: 'v2' }) // { ok: true, phase: 'Draining', … }
- */
-export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): next.NodeTransition {
-  requireOptions('transitionNode', options, event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now']);
-  const found = readableNode(node);
-  const [mistake] = [...(found.metadata?.name ? [] : ['the first argument must be a Node with a name']), ...mistakesIn(event, options)];
-  if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
-  const { now: _, ...given } = toPlain<Partial<encode.EncodeContext>>(options);
-  const gepLabels = [names.readyForUpdate, names.readyToUpdate, names.updateSuccessful, names.updateFailed];
-  return next.transitionNode(found, event, {
-    vocabulary: gepLabels.some((label) => label in marks.labelsOf(found)) ? 'gep' : 'shipped',
-    owner: 'gardener-inplace',
-    ...given,
-    now: requireTimestamp(options.now, 'transitionNode: now'),
-  });
-}
-
-function* mistakesIn(event: string, options: TransitionNodeOptions): Generator<string> {
-  const events: readonly string[] = [...new Set(transitions.map(({ on }) => on))];
-  if (!events.includes(event)) {
-    const meant = nearestName(String(event), events);
-    yield `there is no event ${JSON.stringify(event)}; ${meant ? `did you mean "${meant}"?` : `the events are ${events.join(', ')}`}`;
-  }
-  yield* nearMisses(options, optionNames, 'option');
-  for (const name of ['target', 'owner', 'message'] as const) {
-    const value: unknown = options[name];
-    if (value !== undefined && (typeof value !== 'string' || (value === '' && name !== 'message')))
-      yield `${name} must be a ${name === 'message' ? '' : 'non-empty '}string`;
-  }
-  if (![undefined, 'gep', 'shipped'].includes(options.vocabulary)) yield 'vocabulary must be gep or shipped';
-}
 
 /**
  * Finds inconsistent marks on a node.

@@ -28,6 +28,9 @@ function withSetup(page: Page, all: readonly Page[]): Page {
   return setup === undefined ? page : { ...setup, ...page, blocks: [...setup.blocks, ...page.blocks] };
 }
 
+/** A page that names several clusters runs once in each. */
+const forEachCluster = (page: Page): readonly Page[] => page.cluster?.split(', ').map((cluster) => ({ ...page, cluster })) ?? [page];
+
 function report(title: string, failures: readonly string[]): void {
   count[failures.length === 0 ? 'passed' : 'failed'] += 1;
   console.log([`${failures.length === 0 ? 'ok  ' : 'FAIL'} ${title}`, ...failures].join('\n'));
@@ -88,7 +91,7 @@ report('widths, links and lengths', [
 ]);
 const runnable = pages
   .filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable))
-  .map((page) => withSetup(page, pages))
+  .flatMap((page) => forEachCluster(withSetup(page, pages)))
   .filter(({ cluster }) => values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'));
 if (values.only !== undefined && runnable.length === 0) report(`--only ${values.only}`, ['no page has blocks to run']);
 if (!values.form && runnable.length > 0) await runPages(runnable, values.keep);

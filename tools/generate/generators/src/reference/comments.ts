@@ -18,7 +18,7 @@ const sentence = (text: string): string => (/[.?:]$|^$/.test(text) ? text : `${t
 const proseOf = (text: string): string => text.replaceAll(fenced, '').replaceAll(/\s+/g, ' ').trim();
 
 /** The comment of a declaration. Overloads share one, and so do the variants of a field in a union. */
-export function commentOf(symbol: ts.Symbol, checker: ts.TypeChecker): Comment {
+export function commentOf(symbol: ts.Symbol | ts.Signature, checker: ts.TypeChecker): Comment {
   const whole = ts.displayPartsToString(symbol.getDocumentationComment(checker));
   const tags = symbol.getJsDocTags(checker).map(({ name, text }) => ({ name, text: ts.displayPartsToString(text) }));
   const description = proseOf(whole);

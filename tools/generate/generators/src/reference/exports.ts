@@ -26,12 +26,17 @@ export interface Export extends Comment {
   readonly shapes: () => Shape[];
 }
 
+/** Such an overload exists so that an editor can describe a string, such as an event. */
+const explainsOneValue = (signature: ts.Signature, checker: ts.TypeChecker): boolean =>
+  signature.parameters.some((each) => checker.getTypeOfSymbol(each).isStringLiteral());
+
 function describe(exported: ts.Symbol, checker: ts.TypeChecker): Export {
   const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
   const declaration = symbol.declarations![0]!;
   const file = declaration.getSourceFile().fileName;
   const isValue = (symbol.flags & ts.SymbolFlags.Value) !== 0 && !exported.declarations?.some(ts.isTypeOnlyExportDeclaration);
-  const signatures = isValue ? checker.getTypeOfSymbol(symbol).getCallSignatures() : [];
+  const overloads = isValue ? checker.getTypeOfSymbol(symbol).getCallSignatures() : [];
+  const signatures = overloads.filter((each, index) => index === overloads.length - 1 || !explainsOneValue(each, checker));
   const kind = !isValue ? 'type' : signatures.length > 0 ? 'function' : symbol.flags & ts.SymbolFlags.Class ? 'class' : 'constant';
   const isTyped = kind === 'constant' && ts.isVariableDeclaration(declaration) && declaration.type !== undefined;
   const isLiteral = kind === 'constant' && checker.getTypeOfSymbol(symbol).getSymbol()?.name === '__object';
@@ -54,7 +59,7 @@ function describe(exported: ts.Symbol, checker: ts.TypeChecker): Export {
   // An old name is deprecated where it is exported.
   const alias = commentOf(exported, checker);
   return {
-    ...(alias.isDeprecated ? alias : commentOf(symbol, checker)),
+    ...(alias.isDeprecated ? alias : commentOf(signatures.length < overloads.length ? signatures.at(-1)! : symbol, checker)),
     name: exported.name,
     kind,
     file,
