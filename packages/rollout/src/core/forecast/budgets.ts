@@ -17,7 +17,7 @@ export interface BudgetModel {
 }
 
 /** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
-export function modelBudgets({ nodes, pods = [], budgets = [], drains }: ForecastInput): BudgetModel {
+export function modelBudgets({ nodes, pods = [], budgets = [], drains }: Omit<ForecastInput, 'ask'>): BudgetModel {
   const evictions = indexEvictions({ nodes: [], ...drains, podsOn: indexPods(pods), budgets });
   const byName = new Map(nodes.map((each) => [nameOf(each.node), each]));
   return {

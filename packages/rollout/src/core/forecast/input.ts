@@ -3,19 +3,18 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import { isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
 import type { DisruptionFacts } from '../../drain/disruptions.js';
 import { lastUpdateTimes } from '../../node/history.js';
-import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import type { Blocker } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
 import { startInput } from '../gates/candidates.js';
-import { obstacleOf, poolBlocker } from '../gates/gates.js';
 import { minReadyWait } from '../gates/limit.js';
-import { setbackBlocker } from '../gates/setbacks.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { isOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
+import { type ForecastGates, forecastGates, lastingBlocker } from './gates.js';
 
 /** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */
 export interface ForecastGroup {
@@ -32,7 +31,7 @@ export interface ForecastGroup {
 export interface ForecastNode extends RolloutNode {
   /** Default: one group for the whole pool. */
   readonly group?: ForecastGroup | undefined;
-  /** Why it never starts, or never finishes if it is updating. Leave holds and disruption budgets to the forecast. */
+  /** Why it never starts, or never finishes if it is updating. Leave waits that end, and disruption budgets, to the forecast. */
   readonly obstacle?: Blocker | undefined;
   /** It is out of service, and an update does not change that. */
   readonly isDown?: boolean | undefined;
@@ -60,20 +59,14 @@ export interface ForecastInput extends Omit<StartInput, 'nodes' | 'freeSlots' | 
   readonly maxUnavailable: number;
   /** Needed only if the nodes have groups. */
   readonly groups?: readonly ForecastGroup[] | undefined;
-  /** Why no update starts: for good, or until its `until`. */
-  readonly stop?: Blocker | undefined;
+  /** The gates that the forecast asks as its clock advances. */
+  readonly ask: ForecastGates;
   /** A budget that is used up stays so. See `recovered`. */
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
   /** What drains depend on beside pods and budgets. */
   readonly drains?: DisruptionFacts;
   /** Milliseconds that the finished updates took. Default: as in `progress`. */
   readonly durations?: readonly number[] | undefined;
-}
-
-/** The pool gate that only a person opens. The forecast works out the others as it goes. */
-export function lastingStop(rollout: RolloutContext): Blocker | undefined {
-  const found = poolBlocker({ ...rollout, nodes: rollout.nodes.filter((each) => !isRetried(each)) }, []);
-  return [found, poolBlocker(rollout, undefined)].find((each) => each !== undefined && each.code !== 'MANUAL' && needsPerson(each));
 }
 
 /**
@@ -92,7 +85,8 @@ export function forecastInput<N extends RolloutNode>(
     ...startInput(rollout),
     nodes: nodes.flatMap((each) => (each.state === 'leaving' ? [] : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) })),
     maxUnavailable: driver.limit.maxUnavailable,
-    stop: lastingStop(rollout) ?? changing?.blocker,
+    ask: forecastGates(rollout, isRetried),
+    gates: driver.gates,
     isNewRollout: isNewRollout ?? changing?.blocker?.until !== undefined,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
     budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
@@ -139,12 +133,9 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
   return { since, stage: success && 'over', again: isOutdatedClaim(each) ? { obstacle } : undefined };
 }
 
-/** A hold that ends may hide another obstacle, so the gates are asked again for that time. */
+/** Why a waiting node never starts. */
 export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const setback = setbackBlocker(rollout, each);
-  const found = rollout.obstacleOf(each) ?? (setback?.until === undefined ? setback : undefined);
-  const obstacle =
-    found?.code === 'HELD' && found.until !== undefined && !isByPerson(each) ? obstacleOf({ ...rollout, now: found.until }, each) : found;
+  const obstacle = lastingBlocker(rollout, each);
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;
   if (obstacle !== undefined || !isByPerson(each)) return obstacle;
   if (rollout.isPaused) return reasons.paused;

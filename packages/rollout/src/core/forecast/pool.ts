@@ -5,15 +5,16 @@ import { timestamp } from '../../objects/time.js';
 import { closingTimes } from '../gates/closing.js';
 import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js';
 import { requestGate } from '../gates/gates.js';
-import { labelLimitBlocker } from '../gates/neighbours.js';
+import { labelLimitBlocker, neighbourBlocker } from '../gates/neighbours.js';
 import { decideStarts } from '../gates/starts.js';
 import { isByPerson, nodeInState } from '../node.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
-import type { StartContext } from '../types.js';
+import type { Away, StartContext } from '../types.js';
 import { healthyNode } from './assumptions.js';
 import { type BudgetModel, modelBudgets } from './budgets.js';
 import { Capacity, type SimulatedNode } from './capacity.js';
+import { endOfWait, NodeWaits } from './gates.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { Queues } from './queues.js';
 
@@ -36,6 +37,7 @@ export class SimulatedPool {
   private readonly capacity: Capacity;
   private readonly budgets: BudgetModel;
   private readonly queues: Queues;
+  private readonly waits: NodeWaits;
   private context: StartContext;
 
   /** @param lost nodes that the rollout misses */
@@ -46,6 +48,7 @@ export class SimulatedPool {
     private readonly joinsAt: number,
   ) {
     this.budgets = modelBudgets(input);
+    this.waits = new NodeWaits(input.ask);
     this.capacity = new Capacity(
       input,
       input.groups,
@@ -78,14 +81,15 @@ export class SimulatedPool {
 
   /** The next time at which something happens that the policy does not decide. */
   get nextEvent(): number {
-    const stopEnds = Date.parse(this.stop?.until ?? '') || Infinity;
-    const closings = closingTimes(this.context.progress, this.context.time);
+    const { progress, time } = this.context;
     return Math.min(
-      ...closings,
+      ...closingTimes(progress, time),
       ...this.ends.values(),
       ...this.notBack.values(),
       this.capacity.isJoining ? this.joinsAt : Infinity,
-      stopEnds,
+      endOfWait(this.stop, time),
+      endOfWait(this.stopForPeople, time),
+      this.waits.nextEnd(time, this.isBusy),
     );
   }
 
@@ -126,24 +130,34 @@ export class SimulatedPool {
       away: this.away,
     });
     const isAboutFailure = blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
-    const ofPool = this.stop ?? this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
-    const { away } = this;
+    const ofPool = this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
+    const { away, stop, stopForPeople } = this;
     const limits = new Map(this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]));
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     return (name) => {
       const each = this.nodes.get(name);
       if (each === undefined) return setAsideBlocker(this.input.setAside, name);
-      const own = each.state === 'waiting' ? (requestGate(each.node, this.context) ?? each.obstacle) : each.obstacle;
+      const own =
+        each.state === 'waiting' ? (requestGate(each.node, this.context) ?? each.obstacle ?? this.waitOf(each, away)) : each.obstacle;
       const turn =
         skipped.get(name) ??
         (each.state === 'waiting' ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away)) : undefined);
-      return own ?? (turn?.code === 'HELD_BY_POD' ? turn : undefined) ?? limits.get(each.group) ?? turn;
+      const halt = isByPerson(each) ? stopForPeople : stop;
+      return own ?? (turn?.code === 'HELD_BY_POD' ? turn : undefined) ?? halt ?? limits.get(each.group) ?? turn;
     };
   }
 
   private get stop(): Blocker | undefined {
-    const { stop } = this.input;
-    return Date.parse(stop?.until ?? '') <= this.context.time ? undefined : stop;
+    return this.input.ask.ofPool(this.context.now);
+  }
+
+  private get stopForPeople(): Blocker | undefined {
+    return this.input.ask.ofPeople(this.context.now);
+  }
+
+  /** What the node's own gates say now, unless they never open. */
+  private waitOf({ name, state, obstacle }: SimulatedNode, away: Away): Blocker | undefined {
+    return state === 'waiting' && obstacle === undefined ? this.waits.of(name, this.context, away) : undefined;
   }
 
   private get away(): Map<string, Node | undefined> {
@@ -196,10 +210,13 @@ export class SimulatedPool {
     const rooms = new Map(this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]));
     const away = [...this.ends.keys()];
     const open = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
+    const absent = this.away;
+    const isOpen = (each: SimulatedNode): boolean => each.isBlocked !== true && this.waitOf(each, absent) === undefined;
     // A group that needs no more updates still offers a node: the wait for a marked pod begins only when its node could start.
     const heads = this.queues.heads(
       (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, open.get(group)!)) : 0),
       away,
+      isOpen,
     );
     const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
     const closed = (this.context.progress?.closed ?? []).flatMap(({ name }) => this.nodes.get(name) ?? []);
@@ -219,7 +236,7 @@ export class SimulatedPool {
       }
     }
     const isSurplus = (node: Node): boolean => surplus.some((each) => each.node === node && each.obstacle === undefined);
-    const isBlocked = (node: Node): boolean => seen.get(node)?.isBlocked === true;
+    const isBlocked = (node: Node): boolean => seen.has(node) && !isOpen(seen.get(node)!);
     return decideStarts({
       ...this.context,
       nodes: [...seen.values(), ...this.lost],
@@ -227,21 +244,24 @@ export class SimulatedPool {
       isBlocked,
       admit,
       isSurplus,
-      away: this.away,
+      away: absent,
+      gates: this.input.gates,
     });
   }
 
   /** People set the limit for the nodes that they select, unless the policy does. */
   private startChosen(): readonly string[] {
-    if (this.chosen.size === 0 || (this.stop !== undefined && !['FAILURE_BUDGET_SPENT', 'POOL_CHANGING'].includes(this.stop.code)))
-      return [];
+    if (this.chosen.size === 0 || this.stopForPeople !== undefined) return [];
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - this.capacity.selected - this.notBack.size;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
-    const safe = [...this.chosen].map(({ node }) => node).filter((node) => quorum(node) === undefined);
     const { away } = this;
-    const fits = (node: Node): boolean =>
-      labelLimitBlocker(this.context.policy, node, away) === undefined && Boolean(away.set(nameOf(node), node));
-    const nodes = oneControlPlaneNode(safe, (node) => node).filter(fits);
+    const safe = [...this.chosen].filter((each) => quorum(each.node) === undefined && this.waitOf(each, away) === undefined);
+    const asked = { ...this.context, gates: this.input.gates };
+    const fits = (node: Node): boolean => neighbourBlocker(asked, node, away) === undefined && Boolean(away.set(nameOf(node), node));
+    const nodes = oneControlPlaneNode(
+      safe.map(({ node }) => node),
+      (node) => node,
+    ).filter(fits);
     return [...this.budgets.reservedBy(this.ends.keys()).admit(nodes)].slice(0, Math.max(0, room)).map(nameOf);
   }
 

@@ -14,6 +14,9 @@ import type { ForecastGroup } from './input.js';
 /** How many more nodes of a queue are offered, in case nodes of other queues use up the disruption budgets of the first ones. */
 const substitutes = 8;
 
+/** Whether the node's own gates let it start now. */
+type IsOpen = (each: SimulatedNode) => boolean;
+
 /** Waiting nodes that the gates treat alike, in the policy's order. */
 class Queue {
   readonly nodes: Set<SimulatedNode>;
@@ -33,15 +36,16 @@ class Queue {
   }
 
   /** The first `room` nodes that can be drained together, and the first few that can be drained beside those that are `away`. */
-  head(room: number, away: readonly string[]): readonly SimulatedNode[] {
-    const together = this.fitting(room, this.budgets.reservedBy(away), true);
+  head(room: number, away: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
+    const together = this.fitting(room, this.budgets.reservedBy(away), true, isOpen);
     if (this.users.size === 0) return together;
-    return [...new Set([...this.fitting(together.length + substitutes, this.budgets.reservedBy(away), false), ...together])];
+    return [...new Set([...this.fitting(together.length + substitutes, this.budgets.reservedBy(away), false, isOpen), ...together])];
   }
 
-  private fitting(count: number, reservations: Reservations, areTogether: boolean): readonly SimulatedNode[] {
+  private fitting(count: number, reservations: Reservations, areTogether: boolean, isOpen: IsOpen): readonly SimulatedNode[] {
     const found: SimulatedNode[] = [];
     for (const each of this.nodes) {
+      if (!isOpen(each)) continue;
       const short = reservations.shortage(nameOf(each.node));
       if (short === undefined && areTogether) reservations.reserve(nameOf(each.node));
       // If all nodes need the budget that is in use, there is no point in looking further.
@@ -95,12 +99,12 @@ export class Queues {
   }
 
   /** Enough nodes of each queue to fill the room in its group. If none of a queue can start, its first stands in, marked as blocked. */
-  heads(roomIn: (group: ForecastGroup) => number, away: readonly string[]): readonly SimulatedNode[] {
+  heads(roomIn: (group: ForecastGroup) => number, away: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
     return this.queues.flatMap((queue) => {
       const [first] = queue.nodes;
       if (first === undefined) return [];
       const room = first.isBlocked === true ? 0 : roomIn(first.group);
-      const head = room > 0 ? queue.head(room, away) : [];
+      const head = room > 0 ? queue.head(room, away, isOpen) : [];
       return head.length > 0 ? head : [{ ...first, isBlocked: true }];
     });
   }

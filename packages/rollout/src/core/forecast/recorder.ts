@@ -9,6 +9,7 @@ import { failureReason } from '../status/reasons.js';
 import type { Starts } from '../outcome.js';
 import type { StartInput } from '../types.js';
 import { type Assumed, endOf } from './assumptions.js';
+import { isWaitedFor } from './gates.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 
 /** The pool at the end of a simulation. */
@@ -119,13 +120,10 @@ export class ForecastRecorder {
   }
 }
 
-/**
- * The next time at which the policy lets something start. The end of a hold is not waited for: a node that is still held when all
- * others are done is reported as left, so that one long hold does not hide how long the rest takes.
- */
+/** The next time at which the policy lets something start. */
 export function nextChance({ blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>, isBusy: boolean): number {
   return [blocker, ...skipped.values()].reduce(
-    (next, each) => (each?.until === undefined || (each.code === 'HELD' && !isBusy) ? next : Math.min(next, Date.parse(each.until))),
+    (next, each) => (each?.until === undefined || !isWaitedFor(each, isBusy) ? next : Math.min(next, Date.parse(each.until))),
     Infinity,
   );
 }

@@ -12,6 +12,7 @@ import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import { assume, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import type { SimulatedNode } from './capacity.js';
+import { firstOpening } from './gates.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { SimulatedPool } from './pool.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
@@ -23,7 +24,7 @@ export function simulate(
   input: ForecastInput,
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): RolloutForecast {
-  const { context, verdicts, restarts, actual } = startingPoint(input, assumptions.now);
+  const { context, verdicts, restarts, restartsAt, actual } = startingPoint(input, assumptions.now);
   const { progress } = observe(context);
   const { rules } = context;
   const assumed = assume(caller, assumptions, { rules, durations: input.durations ?? progress.durations, size: input.nodes.length });
@@ -40,8 +41,9 @@ export function simulate(
   for (const { node, state, stage, since, obstacle, isApplied } of [...pool.nodes.values()]) {
     const name = nameOf(node);
     if (state !== 'updating' || obstacle !== undefined) continue;
-    if (stage === 'over' || isApplied === true) pool.start(name, assumed.begun);
-    else pool.start(name, stage === 'granted' ? recorder.start(name, assumed.begun) : recorder.resume(name, since ?? started.get(name)));
+    const begins = restarts.includes(name) ? restartsAt : assumed.begun;
+    if (stage === 'over' || isApplied === true) pool.start(name, begins);
+    else pool.start(name, stage === 'granted' ? recorder.start(name, begins) : recorder.resume(name, since ?? started.get(name)));
   }
 
   for (let round = 0, time = assumed.begun; round < assumed.maximumRounds && time < assumed.horizon;) {
@@ -68,14 +70,15 @@ export function simulate(
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 
-/** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that has registered again `restarts` in its slot. */
+/** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that has registered again `restarts` in its slot once the pool's gates are open. */
 function startingPoint(input: ForecastInput, now: string) {
   const hindered = new Set(input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node));
   const actual = startContext({ ...input, isBlocked: (node) => hindered.has(node), freeSlots: 0, now });
   const seen = observe(actual);
   const passing = { ...input.rules.policy, checks: [], hooks: [] };
+  const { opensAt } = firstOpening(input.ask.ofPool, now);
   const restarts =
-    seen.verdicts.size === 0 || input.stop !== undefined
+    seen.verdicts.size === 0 || opensAt === undefined
       ? []
       : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.verdicts.size })).start.filter((name) =>
           seen.verdicts.has(name),
@@ -110,6 +113,7 @@ function startingPoint(input: ForecastInput, now: string) {
     context: startContext({ nodes, pods, rules, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
     verdicts,
     restarts,
+    restartsAt: Date.parse(opensAt ?? now),
     actual,
   };
 }

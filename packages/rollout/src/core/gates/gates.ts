@@ -61,13 +61,17 @@ const unlessByPerson =
   (rollout, candidates) =>
     candidates && gate(rollout, candidates);
 
-/** 1. The state of the pool. */
-const poolGates: readonly PoolGate[] = [
+/** 1. The state of the pool. A forecast asks these at each step of its clock, so they must be cheap, and take the time from `now`. */
+export const poolGates: readonly PoolGate[] = [
   ({ driver }) => driver.unreadable,
   ({ isPaused }) => (isPaused ? reasons.paused : undefined),
   unlessByPerson(({ isAuto }) => (isAuto ? undefined : reasons.manual)),
   unlessByPerson(failureBudgetSpent),
   unlessByPerson(({ driver }) => driver.prerequisite?.()),
+];
+
+/** Whether there is a node to start, and a slot for it. A forecast keeps count of both itself. */
+const slotGates: readonly PoolGate[] = [
   unlessByPerson((_, candidates) => (candidates.length === 0 ? reasons.nothingToSelect : undefined)),
   unlessByPerson(noFreeSlot),
 ];
@@ -139,12 +143,16 @@ export function podMarkGate(context: StartContext, node: Node, podHoldSince: str
   return blocked('HELD_BY_POD', cause, { help: `the node waits for it to finish or lose the mark, until ${until} at most`, until });
 }
 
-export const poolBlocker: PoolGate = (rollout, candidates) => firstOf(poolGates, rollout, candidates);
+export const poolBlocker: PoolGate = (rollout, candidates) => firstOf([...poolGates, ...slotGates], rollout, candidates);
 
 export const policyBlocker = (seen: Observation) => firstOf(policyGates, seen);
 
 /** Lists 3 and 4 for a waiting node. */
-export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+export const obstacleOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
+  gateBlocker(rollout, each) ?? stagingFailure(each.node, rollout);
+
+/** The same without staging, so that a forecast can ask about a later time: by then, staging that is under way would have timed out. */
+export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { driver, policy, cluster, podsOn, now } = rollout;
   const { node, name, selection } = each;
   const objection = driver.objection?.(each);
@@ -153,7 +161,7 @@ export function obstacleOf(rollout: RolloutContext, each: RolloutNode): Blocker 
   const byCaller = () => neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
   const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
   const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
-  return found ?? (cause === undefined ? (silenceBlocker(rollout, each) ?? stagingFailure(node, facts)) : blockerOf(cause));
+  return found ?? (cause === undefined ? silenceBlocker(rollout, each) : blockerOf(cause));
 }
 
 /** An update may have stopped the kubelet. The next one can repair that, and harms no pod if the node is empty. */

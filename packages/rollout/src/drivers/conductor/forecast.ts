@@ -2,7 +2,8 @@ import { type Input, requireTimestamp } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { recovered, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
-import { lastingObstacle, lastingStop } from '../../core/forecast/input.js';
+import { forecastGates } from '../../core/forecast/gates.js';
+import { lastingObstacle } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
 import { startInput } from '../../core/gates/candidates.js';
@@ -31,7 +32,6 @@ export function forecastConductor(
     return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };
   });
   const { pods, maxUnavailable } = view;
-  const stop = lastingStop(rollout);
   const input = {
     ...startInput(rollout),
     nodes,
@@ -39,7 +39,7 @@ export function forecastConductor(
     budgets: view.budgets.map(recovered),
     drains: rollout.disruptions.facts,
     maxUnavailable,
-    stop,
+    ask: forecastGates(rollout),
   };
   return simulate('forecastConductor', input, { ...assumptions, now });
 }

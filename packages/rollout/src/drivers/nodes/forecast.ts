@@ -6,6 +6,7 @@ import { decodeNode, readableNode, revisionOf } from '@gardener-inplace/node-sta
 import { blocked } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
+import { withStop } from '../../core/forecast/gates.js';
 import { forecastInput } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../core/forecast/types.js';
@@ -44,8 +45,8 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
     },
   );
   const wait = blocked('OTHER_POOL_FIRST', `${listed(given.pool.spec.after ?? [])} must be complete first`, { until: afterEndsAt });
-  const stop = invalid ?? input.stop ?? (afterEndsAt === undefined ? undefined : wait);
-  const forecast = simulate('forecastPool', { ...input, stop }, assumptions);
+  const stop = invalid ?? (afterEndsAt === undefined ? undefined : wait);
+  const forecast = simulate('forecastPool', { ...input, ask: withStop(input.ask, stop) }, assumptions);
   return {
     rollout: leftAlone.length === 0 ? forecast : withLeftAlone(forecast, snapshot, now),
     policy,

@@ -1,0 +1,122 @@
+// The gates that a forecast does not model. It asks them on its simulated clock, so a new gate needs no code here.
+import type { Blocker } from '../../objects/blocker.js';
+import { lazy } from '../../objects/helpers.js';
+import { gateBlocker, poolGates } from '../gates/gates.js';
+import { setbackBlocker } from '../gates/setbacks.js';
+import { stagingFailure } from '../gates/staging.js';
+import { automatic, type RolloutNode } from '../node.js';
+import type { Away, RolloutContext } from '../types.js';
+
+/** What the gates answer at a simulated time (RFC 3339). Apart from the time and the nodes that are away, they see the real cluster. */
+export interface ForecastGates {
+  /** Why we select no node. */
+  readonly ofPool: (now: string) => Blocker | undefined;
+  /** Why no node starts that a person has selected. */
+  readonly ofPeople: (now: string) => Blocker | undefined;
+  /** Why a waiting node does not start. */
+  readonly ofNode: (name: string, now: string, away: Away) => Blocker | undefined;
+}
+
+/** The forecast itself knows which nodes people select, and when surge nodes join. */
+const modelled: ReadonlySet<string> = new Set(['MANUAL', 'WAITING_FOR_SURGE']);
+
+/** A gate that names a new end this many times in a row is taken to hold for good. */
+const mostExtensions = 100;
+
+const nobody: Away = new Map();
+
+/** When a wait ends by itself, in milliseconds. `Infinity` if the blocker names no end, or one that has passed. */
+export function endOfWait(blocker: Blocker | undefined, time: number): number {
+  const end = Date.parse(blocker?.until ?? '');
+  return end > time ? end : Infinity;
+}
+
+/** For a blocker that is computed once, unlike a gate's: it is gone at its `until`. */
+const unlessOver = (blocker: Blocker | undefined, now: string): Blocker | undefined =>
+  Date.parse(blocker?.until ?? '') <= Date.parse(now) ? undefined : blocker;
+
+/** Adds a driver's own reason why no node starts: for good, or until its `until`. */
+export const withStop = (gates: ForecastGates, stop: Blocker | undefined): ForecastGates => ({
+  ...gates,
+  ofPool: (now) => unlessOver(stop, now) ?? gates.ofPool(now),
+  ofPeople: (now) => unlessOver(stop, now) ?? gates.ofPeople(now),
+});
+
+/** A wait that ends may hide another one, so `ask` is called again at each end. Returns when it first passes, or why it never does. */
+export function firstOpening(
+  ask: (now: string) => Blocker | undefined,
+  from: string,
+): { readonly opensAt?: string; readonly lasting?: Blocker | undefined } {
+  let now = from;
+  for (let extensions = 0; extensions < mostExtensions; extensions += 1) {
+    const found = ask(now);
+    if (found === undefined) return { opensAt: now };
+    if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity) return { lasting: found };
+    now = found.until;
+  }
+  return { lasting: ask(from) };
+}
+
+/** @param isRetried whether a failed node is tried again at once, so that it does not count as failed */
+export function forecastGates(rollout: RolloutContext, isRetried: (each: RolloutNode) => boolean = () => false): ForecastGates {
+  const { driver } = rollout;
+  const nodes = rollout.nodes.filter((each) => !isRetried(each));
+  const byName = new Map(nodes.map((each) => [each.name, each]));
+  const waiting = automatic(nodes).filter(({ state }) => state === 'waiting');
+  // It may look at every node, and does not depend on the time.
+  const prerequisite = lazy(() => driver.prerequisite?.());
+  const pool = { ...rollout, nodes, driver: { ...driver, prerequisite } };
+  function poolStop(now: string, candidates: readonly RolloutNode[] | undefined): Blocker | undefined {
+    const then = { ...pool, now };
+    return poolGates.map((gate) => gate(then, candidates)).find((found) => found !== undefined && !modelled.has(found.code));
+  }
+  return {
+    ofPool: (now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now),
+    ofPeople: (now) => poolStop(now, undefined),
+    ofNode(name, now, away) {
+      const each = byName.get(name);
+      return each && nodeWait(rollout, each, now, away);
+    },
+  };
+}
+
+/** After its rest, a drain that was given up is assumed to succeed. */
+const nodeWait = (rollout: RolloutContext, each: RolloutNode, now: string, away: Away): Blocker | undefined =>
+  gateBlocker({ ...rollout, now, away: () => away }, each) ?? unlessOver(setbackOf(rollout, each), now);
+
+const setbackOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
+  each.settings.isDrainForced === true ? undefined : setbackBlocker(rollout, each);
+
+/** Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging that is under way succeeds. */
+export function lastingBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  if ((rollout.obstacleOf(each) ?? setbackOf(rollout, each)) === undefined) return undefined;
+  const { lasting } = firstOpening((now) => nodeWait(rollout, each, now, nobody), rollout.now);
+  return lasting ?? stagingFailure(each.node, rollout);
+}
+
+/** The waits of single nodes during a simulation. A gate that has named an end is not asked again before it. */
+export class NodeWaits {
+  private readonly timed = new Map<string, { readonly blocker: Blocker; readonly end: number }>();
+
+  constructor(private readonly gates: ForecastGates) {}
+
+  of(name: string, { now, time }: { readonly now: string; readonly time: number }, away: Away): Blocker | undefined {
+    const known = this.timed.get(name);
+    if (known !== undefined && time < known.end) return known.blocker;
+    const blocker = this.gates.ofNode(name, now, away);
+    const end = endOfWait(blocker, time);
+    if (blocker === undefined || end === Infinity) this.timed.delete(name);
+    else this.timed.set(name, { blocker, end });
+    return blocker;
+  }
+
+  /** The first end after `time` that is waited for. */
+  nextEnd(time: number, isBusy: boolean): number {
+    let next = Infinity;
+    for (const { blocker, end } of this.timed.values()) if (end > time && isWaitedFor(blocker, isBusy)) next = Math.min(next, end);
+    return next;
+  }
+}
+
+/** A node that is still held when all others are done is reported as left, so that one long hold does not hide how long the rest takes. */
+export const isWaitedFor = ({ code }: Blocker, isBusy: boolean): boolean => code !== 'HELD' || isBusy;
