@@ -1,12 +1,13 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
-// To add a gate, add its function to a list here and its code to objects/blocker-codes.ts.
+// To add a gate, add its function to a list here and its code to objects/blocker-codes.ts. The code of a pool's gate also goes into
+// `selectionStops`.
 import type { Node } from '@gardener-inplace/api';
 import { readMarks } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
-import { blocked, type Blocker, type BlockerCode, blockerOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
@@ -40,20 +41,26 @@ interface NodeGateFacts extends GateFacts {
   readonly isTracked: boolean;
 }
 
-/** Why no further node of the pool is selected at the moment. */
-export type SelectionStop =
-  | 'UNREADABLE'
-  | 'PAUSED'
-  | 'FAILURE_BUDGET_SPENT'
-  | 'WAITING_FOR_SURGE'
-  | 'PODS_NOT_STARTING'
-  | 'NO_FREE_SLOT'
-  | 'POLICY'
-  | 'MANUAL'
-  | 'NOTHING_TO_SELECT';
+export const selectionStops = [
+  'UNREADABLE',
+  'PAUSED',
+  'FAILURE_BUDGET_SPENT',
+  'WAITING_FOR_SURGE',
+  'PODS_NOT_STARTING',
+  'NO_FREE_SLOT',
+  'POLICY',
+  'MANUAL',
+  'NOTHING_TO_SELECT',
+] as const;
+
+/** Why no further node of the pool is selected at the moment. Later releases may add codes. */
+export type SelectionStop = (typeof selectionStops)[number];
+
+/** `explain` reports the first of the further codes as `UNREADABLE`. A pool with Machines never has the other two. */
+type PoolGateCode = SelectionStop | 'RECORD_UNREADABLE' | 'POOL_INVALID' | 'POOL_SEEMS_AUTOMATIC';
 
 /** @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a person's selection is judged */
-type PoolGate = (rollout: RolloutContext, candidates: readonly RolloutNode[] | undefined) => Blocker<BlockerCode> | undefined;
+type PoolGate = (rollout: RolloutContext, candidates: readonly RolloutNode[] | undefined) => Blocker<PoolGateCode> | undefined;
 
 /** People set their own limits. */
 const unlessByPerson =

@@ -5,7 +5,7 @@ import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/gates/calls/types.js';
-import type { SelectionStop } from '../../core/gates/gates.js';
+import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
 import { verdictBlocker } from '../../core/observe/tracks.js';
 import { type Evidence, evidenceOf, quoted } from '../../core/status/evidence.js';
 import { notesOn, selectionStop } from '../../core/status/explain.js';
@@ -82,7 +82,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     poolStatus,
     ...versionsIn(view),
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
-    selection: isManaged ? managerStop(view) : selectionOf(stop?.code),
+    selection: isManaged ? managerStop(view) : stop && selectionOf(stop.code),
     warnings: [
       ...warningsOf(context),
       ...((isManaged ? undefined : context.starts().warnings) ?? []),
@@ -108,7 +108,11 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
 export const statusOfPool = (pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolStatus =>
   judgeMachines(contextOf(pool, policy, requireTimestamp(time, 'statusOfPool: now'))).status();
 
-const selectionOf = (code: string | undefined) => (code === 'RECORD_UNREADABLE' ? 'UNREADABLE' : code) as SelectionStop | undefined;
+/** The type of the pool's gates lets none of them return a code that is missing here. Every other blocker is the policy's. */
+function selectionOf(code: string): SelectionStop {
+  if (code === 'RECORD_UNREADABLE') return 'UNREADABLE';
+  return selectionStops.find((each) => each === code) ?? 'POLICY';
+}
 
 function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolReport, 'versions'> {
   return poolVersions(
