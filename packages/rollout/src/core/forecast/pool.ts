@@ -160,10 +160,17 @@ export class SimulatedPool {
     return state === 'waiting' && obstacle === undefined ? this.waits.of(name, this.context, away) : undefined;
   }
 
+  /** The lost nodes that keep their slots. */
+  private get missing(): StartContext['nodes'] {
+    return this.lost.filter(({ name }) => !isLeftOut(this.input.setAside, name));
+  }
+
   private get away(): Map<string, Node | undefined> {
     const present = [...this.capacity.away, ...[...this.notBack.keys()].flatMap((name) => this.nodes.get(name) ?? [])];
-    const lost = this.lost.filter(({ name }) => !isLeftOut(this.input.setAside, name));
-    return new Map([...present.map(({ name, node }) => [name, node] as const), ...lost.map(({ name }) => [name, undefined] as const)]);
+    return new Map([
+      ...present.map(({ name, node }) => [name, node] as const),
+      ...this.missing.map(({ name }) => [name, undefined] as const),
+    ]);
   }
 
   private asWaiting(each: SimulatedNode): SimulatedNode {
@@ -252,7 +259,8 @@ export class SimulatedPool {
   /** People set the limit for the nodes that they select, unless the policy does. */
   private startChosen(): readonly string[] {
     if (this.chosen.size === 0 || this.stopForPeople !== undefined) return [];
-    const room = (this.context.policy.manualMaximumParallel ?? Infinity) - this.capacity.selected - this.notBack.size;
+    const taken = this.capacity.selected + this.notBack.size + this.missing.length;
+    const room = (this.context.policy.manualMaximumParallel ?? Infinity) - taken;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     const { away } = this;
     const safe = [...this.chosen].filter((each) => quorum(each.node) === undefined && this.waitOf(each, away) === undefined);
