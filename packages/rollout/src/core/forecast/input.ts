@@ -79,8 +79,6 @@ export function forecastInput<N extends RolloutNode>(
 ): ForecastInput {
   const { driver, nodes, cluster } = rollout;
   const { isNewRollout, changing } = rollout.targets();
-  // A budget that was used up before the rollout began is not expected to recover.
-  const hasBegun = nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
   return {
     ...startInput(rollout),
     nodes: nodes.flatMap((each) => (each.state === 'leaving' ? [] : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) })),
@@ -89,11 +87,15 @@ export function forecastInput<N extends RolloutNode>(
     gates: driver.gates,
     isNewRollout: isNewRollout ?? changing?.blocker?.until !== undefined,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
-    budgets: hasBegun ? cluster.budgets?.map(recovered) : cluster.budgets,
+    budgets: hasBegun(rollout) ? cluster.budgets?.map(recovered) : cluster.budgets,
     drains: rollout.disruptions.facts,
     durations: measuredDurations(rollout),
   };
 }
+
+/** A budget that was used up before the rollout began is not expected to recover. */
+export const hasBegun = ({ nodes, cluster }: RolloutContext): boolean =>
+  nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) || (cluster.awayElsewhere?.length ?? 0) > 0;
 
 const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
 
