@@ -1,7 +1,8 @@
 import { marks, type Node, type ObjectMeta, type Pod } from '@gardener-inplace/api';
 import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { dueCalls } from '../../src/machines.js';
+import { forecastConductor } from '../../src/conductor.js';
+import { dueCalls, planRollout } from '../../src/machines.js';
 import {
   type Call,
   explain,
@@ -11,6 +12,7 @@ import {
   planPool,
   type PoolPolicy,
   type PoolSnapshot,
+  type RolloutForecast,
   type SetAside,
   setAsideWrite,
   type Write,
@@ -59,6 +61,10 @@ export class Controlled extends Rollout {
 
   report(): Report {
     return explain(this.snapshot(), this.policy, this.time());
+  }
+
+  forecast(): RolloutForecast {
+    return planRollout(this.snapshot(), this.policy, this.assumptions());
   }
 
   /** A new machine has joined in its place by the next plan. */
@@ -160,6 +166,10 @@ export class Conducted extends Rollout {
     const { state, poolStatus } = this.plan();
     if (report.isComplete !== (state === 'done')) throw new Error('explain and the plan disagree');
     return { ...report, poolStatus };
+  }
+
+  forecast(): RolloutForecast {
+    return forecastConductor(this.snapshot(), this.policy, this.assumptions());
   }
 
   /** Their pods leave when the update ends. */

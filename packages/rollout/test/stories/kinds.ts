@@ -15,6 +15,12 @@ function byHand(pool: Rollout): Rollout {
     for (const name of candidates) pool.change(name, { metadata: { labels: { [marks.selected]: 'true' } } });
     return step(writes) || candidates.length > 0;
   };
+  // A forecast knows only the selections that have been made.
+  const forecast = pool.forecast.bind(pool);
+  pool.forecast = () => {
+    pool.after(0);
+    return forecast();
+  };
   return pool;
 }
 

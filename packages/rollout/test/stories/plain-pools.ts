@@ -1,7 +1,17 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
 import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
-import { type Call, type NodesPlan, type NodesSnapshot, planNodes, type SetAside, setAsideWrite, type Write } from '../../src/index.js';
+import {
+  type Call,
+  forecastPool,
+  type NodesPlan,
+  type NodesSnapshot,
+  planNodes,
+  type RolloutForecast,
+  type SetAside,
+  setAsideWrite,
+  type Write,
+} from '../../src/index.js';
 import { type InPlacePoolSnapshot, planInPlacePool } from '../../src/nodes.js';
 import { type Report, Rollout } from './world.js';
 
@@ -42,8 +52,11 @@ export class Plain extends WithoutGardener {
   }
 
   plan() {
-    const gates = [(node: Node) => this.refusals()[nameOf(node)]];
-    return planNodes(this.snapshot(), this.policy, this.time(), { gates });
+    return planNodes(this.snapshot(), this.policy, this.time(), this.options());
+  }
+
+  forecast(): RolloutForecast {
+    return forecastPool({ ...this.snapshot(), policy: this.policy, options: this.options() }, this.assumptions()).rollout;
   }
 
   setAside(name: string, decision: SetAside | undefined): undefined {
@@ -63,6 +76,10 @@ export class Plain extends WithoutGardener {
   protected reconcile(): boolean {
     const [before, { record, decisions }] = [this.stored, this.plan()];
     return this.setRecord(record).send(...decisions.map(({ writes }) => writes)) || record !== before;
+  }
+
+  private options() {
+    return { gates: [(node: Node) => this.refusals()[nameOf(node)], ...this.gates] };
   }
 }
 
@@ -95,6 +112,10 @@ export class InPlace extends WithoutGardener {
 
   plan() {
     return planInPlacePool(this.snapshot(), this.time());
+  }
+
+  forecast(): RolloutForecast {
+    return forecastPool(this.snapshot(), this.assumptions()).rollout;
   }
 
   override newVersion(): this {

@@ -1,11 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from './kinds.js';
+import { addNewGates, newGates } from './new-gates.js';
 import { starts } from './starts.js';
 import { differences, expectedOf, isAffected, tell } from './story.js';
 import { stuck } from './stuck.js';
 import { trouble } from './trouble.js';
 
-const stories = [...starts, ...trouble, ...stuck];
+addNewGates();
+
+const stories = [...starts, ...trouble, ...stuck, ...newGates];
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { PoolPolicy } from '../../src/index.js';
 import { Caller } from '../core/calls/caller.js';
+import { disagreements, predict } from './forecasts.js';
 import { type Kind, kinds } from './kinds.js';
 import type { Rollout } from './world.js';
 
@@ -17,6 +18,8 @@ export const differences = JSON.parse(readFileSync(new URL('differences.json', i
  * - `1 2+3 → done`
  * - `1 → waiting: 2 SOAKING` names the first node that is not finished, and its code. No person is needed.
  * - `1 → stopped by FAILED` names what needs a person.
+ *
+ * The forecast has to foresee the outcome too: see forecasts.ts.
  */
 type Step = readonly [
   happens: (pool: Rollout, caller: Caller) => unknown,
@@ -73,17 +76,27 @@ function endOf(pool: Rollout): string {
   return `${state}: ${next}`;
 }
 
-/** The outcome of each step. */
+/** The steps in which only time passes. */
+const waits = new WeakSet<Step[0]>();
+
+/** The outcome of each step, and where the forecast disagrees with it. */
 export function tell({ policy = {}, size = 3, steps, says = '' }: Story, kind: Kind): readonly string[] {
   const pool = kinds[kind](policy, size);
   const caller = new Caller(pool);
+  const hasCalls = policy.checks !== undefined || policy.hooks !== undefined;
   // Asking for calls costs a plan.
-  if (!policy.checks && !policy.hooks) pool.onRest = () => false;
+  if (!hasCalls) pool.onRest = () => false;
   return steps.map(([happens], index) => {
     const before = pool.started.length;
+    const earlier = waits.has(happens) ? predict(pool) : undefined;
     happens(pool, caller);
+    // A forecast cannot know answers that have yet to be fetched.
+    if (hasCalls) pool.after(0);
+    const prediction = predict(pool);
     runUntilRest(pool);
-    const outcome = `${wavesOf(pool, before)} → ${endOf(pool)}`.trim();
+    const end = endOf(pool);
+    const wrong = disagreements(pool, end.split(' ').at(-1)!, prediction, earlier);
+    const outcome = [`${wavesOf(pool, before)} → ${end}`.trim(), ...wrong].join(', but ');
     return index > 0 || says === '' || pool.said().includes(says) ? outcome : `${outcome}, but says ${pool.said()}`;
   });
 }
@@ -92,7 +105,11 @@ export function tell({ policy = {}, size = 3, steps, says = '' }: Story, kind: K
 
 export const nothing = (): void => undefined;
 
-export const minutesPass = (minutes: number) => (pool: Rollout) => pool.after(minutes);
+export function minutesPass(minutes: number) {
+  const happens = (pool: Rollout) => pool.after(minutes);
+  waits.add(happens);
+  return happens;
+}
 
 export const changes = (name: string, patch: object) => (pool: Rollout) => pool.change(name, patch);
 

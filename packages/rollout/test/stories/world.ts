@@ -6,11 +6,13 @@ import {
   type Call,
   type CallAnswer,
   type EvictionAnswer,
+  type Gate,
   type NodeReport,
   type PoolPolicy,
   type PoolSnapshot,
   type PoolStatus,
   type PoolWarning,
+  type RolloutForecast,
   type SetAside,
   type setAsideWrite,
   type Write,
@@ -72,6 +74,8 @@ export abstract class Rollout {
   isAttended = true;
   /** Why the caller's own gate refuses a node, by name. */
   blockers: Readonly<Record<string, string>> = {};
+  /** Further gates of the caller's. Only `planNodes` takes them. */
+  gates: readonly Gate[] = [];
   /** The nodes whose agents do nothing. */
   readonly silent = new Set<string>();
   /** Whether the server accepts a write. */
@@ -269,6 +273,8 @@ export abstract class Rollout {
 
   abstract snapshot(): object;
   abstract report(): Report;
+  /** With ten minutes for each node. */
+  abstract forecast(): RolloutForecast;
   abstract calls(): readonly Call[];
   /** Returns the code of a refusal. */
   abstract setAside(name: string, decision: SetAside | undefined): string | undefined;
@@ -281,6 +287,10 @@ export abstract class Rollout {
   /** What makes a node a member of the pool with this name. */
   labels(pool = 'gpu'): Readonly<Record<string, string>> {
     return { [marks.pool]: pool };
+  }
+
+  protected assumptions() {
+    return { now: this.time(), minutesPerNode: 10 };
   }
 
   /** Stores an object that a rehearsal does not know, and returns whether that worked. Undefined for any other. */
