@@ -1,6 +1,6 @@
 // The gates that a forecast does not model. It asks them on its simulated clock, so a new gate needs no code here.
 import type { Blocker } from '../../objects/blocker.js';
-import { lazy } from '../../objects/helpers.js';
+import { lazy, memoized } from '../../objects/helpers.js';
 import { gateBlocker, poolGates } from '../gates/gates.js';
 import { setbackBlocker } from '../gates/setbacks.js';
 import { stagingFailure } from '../gates/staging.js';
@@ -71,8 +71,8 @@ export function forecastGates(rollout: RolloutContext, isRetried: (each: Rollout
     return poolGates.map((gate) => gate(then, candidates)).find((found) => found !== undefined && !modelled.has(found.code));
   }
   return {
-    ofPool: (now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now),
-    ofPeople: (now) => poolStop(now, undefined),
+    ofPool: memoized((now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now)),
+    ofPeople: memoized((now) => poolStop(now, undefined)),
     ofNode(name, now, away) {
       const each = byName.get(name);
       return each && nodeWait(rollout, each, now, away);

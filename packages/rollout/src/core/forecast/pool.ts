@@ -218,7 +218,11 @@ export class SimulatedPool {
     const away = [...this.ends.keys()];
     const open = new Map([...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]));
     const absent = this.away;
-    const isOpen = (each: SimulatedNode): boolean => each.isBlocked !== true && this.waitOf(each, absent) === undefined;
+    const isOpen = (each: SimulatedNode): boolean => {
+      const wait = this.waitOf(each, absent);
+      // `decideStarts` applies holds itself, which saves a look at every held node.
+      return each.isBlocked !== true && (wait === undefined || wait.code === 'HELD');
+    };
     // A group that needs no more updates still offers a node: the wait for a marked pod begins only when its node could start.
     const heads = this.queues.heads(
       (group) => (freeSlots > 0 && rooms.get(group)!.free > 0 ? Math.max(1, Math.min(freeSlots, open.get(group)!)) : 0),
