@@ -4,6 +4,8 @@ import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { commandProblems } from './calls/policy.js';
 
+type CheckedPolicy = Extract<ReturnType<typeof checkPolicy>, { readonly ok: true }>['value'];
+
 /** The configuration file of `gardener-inplace-controller`. */
 export interface ControllerConfig {
   /** Namespace of the MachineDeployments. With `inPlacePools`, that of the controller's Lease and of the Secrets that pools may name. */
@@ -15,7 +17,7 @@ export interface ControllerConfig {
   /** Path of the kubeconfig for the cluster with the nodes. Default: the same cluster. */
   readonly targetKubeconfig?: string;
   /** How and when nodes are updated. */
-  readonly policy?: Omit<PoolPolicy, 'order'> & { readonly order?: Extract<PoolPolicy['order'], string> };
+  readonly policy?: Omit<CheckedPolicy, 'order'> & { readonly order?: Extract<PoolPolicy['order'], string> };
   /** Skip a node if one of its pods needs features that no other node declares. Default: off. */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string };
   /** Default: `info`. */

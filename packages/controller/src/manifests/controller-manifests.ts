@@ -8,6 +8,7 @@ import {
   type Manifest,
   programManifests,
 } from '@gardener-inplace/kube-runtime';
+import type { PoolPolicy } from '@gardener-inplace/rollout';
 import {
   agentSecretAccess,
   controlAccess,
@@ -27,7 +28,10 @@ export interface ControllerManifestOptions {
   /** An image with `gardener-inplace-controller` on its path, such as one built from this project's Dockerfile. */
   readonly image: string;
   /** The controller's configuration. It runs in `config.namespace`, with two replicas and leader election. */
-  readonly config: Omit<ControllerConfig, 'kubeconfig' | 'targetKubeconfig' | 'leaderElection'>;
+  readonly config: Omit<ControllerConfig, 'kubeconfig' | 'targetKubeconfig' | 'leaderElection' | 'policy'> & {
+    /** How and when nodes are updated. */
+    readonly policy?: Omit<NonNullable<ControllerConfig['policy']>, 'window'> & Pick<PoolPolicy, 'window'>;
+  };
   /** If the nodes are in another cluster: the controller's user there, and the Secret whose key `kubeconfig` logs in as that user. */
   readonly target?: { readonly user: string; readonly secret: string };
   /** Pools that run Gardener's own node agent. The controller may read their agents' Secrets to confirm an update. Default: none. */

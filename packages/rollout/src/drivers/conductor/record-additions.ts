@@ -1,7 +1,7 @@
 // What later releases have added to the Lease's record is stored where the first conductors leave it alone.
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
-import type { PoolPolicy } from '../../policy/policy.js';
+import type { CanonicalPolicy, PoolPolicy } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../core/record/progress.js';
 
 /**
@@ -33,7 +33,10 @@ export function splitPolicy(policy: PoolPolicy | undefined): { readonly policy?:
 }
 
 /** The stored policy, or why it cannot be read. */
-export function joinPolicy(policy: unknown, more: unknown): { readonly policy?: PoolPolicy | undefined; readonly policyError?: string } {
+export function joinPolicy(
+  policy: unknown,
+  more: unknown,
+): { readonly policy?: CanonicalPolicy | undefined; readonly policyError?: string } {
   if (policy === undefined && more === undefined) return {};
   const parts = [policy, more].filter((part) => part !== undefined);
   const checked = checkPolicyInUse(parts.every(isRecord) ? Object.fromEntries(parts.flatMap(statedEntries)) : null);

@@ -1,7 +1,7 @@
 import type { Input, ObjectMeta, Result } from '@gardener-inplace/api';
 import { amount, conductorPrefix, flag, list, moment, object, scalar, text } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
-import type { PoolPolicy } from '../../policy/policy.js';
+import type { CanonicalPolicy } from '../../policy/policy.js';
 import { joinPolicy, joinProgress, splitPolicy, splitProgress } from './record-additions.js';
 
 /** The update of one node, as a conductor saw it. Times are RFC 3339. */
@@ -52,7 +52,7 @@ export interface ConductorRecord {
   readonly maxUnavailable: number;
   readonly canary?: { readonly nodes: number; readonly soakMilliseconds: number } | undefined;
   /** The policy of the conductor that wrote last. Absent if this version does not accept it. `planConductor` never reads it. */
-  readonly policy?: PoolPolicy | undefined;
+  readonly policy?: CanonicalPolicy | undefined;
   /** Why this version does not accept the stored policy. */
   readonly policyError?: string | undefined;
   /** The conductor that wrote last drains nodes before it selects them. */

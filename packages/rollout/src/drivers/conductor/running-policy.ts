@@ -51,11 +51,11 @@ const isSame = (a: PoolPolicy, b: PoolPolicy): boolean =>
 
 /** The record with the settings that `status` and later calls read from it. */
 export function withSettings(record: Omit<ConductorRecord, 'maxUnavailable'>, policy: PoolPolicy, maxUnavailable: number): ConductorRecord {
-  const { canary, soak } = rulesOf(policy);
+  const { canary, soak, policy: canonical } = rulesOf(policy);
   return trimRecord({
     ...record,
     maxUnavailable,
-    policy: withoutDefinitions(canonicalPolicy(policy)),
+    policy: withoutDefinitions(canonical),
     policyError: undefined,
     canary: canary > 0 ? { nodes: canary, soakMilliseconds: soak } : undefined,
   });

@@ -43,6 +43,7 @@ export function planNodes<N = unknown>(
   time: string | Date,
   options?: NodesOptions<Known<N>>,
 ): NodesPlan;
+export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options?: NodesOptions): NodesPlan;
 export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);

@@ -15,7 +15,8 @@ export function compareSignatures(
   const offset = Math.max(0, after.length - before.length);
   before.forEach((signature, index) => {
     const candidates = [after[index], after[index + offset]].filter((each) => each !== undefined);
-    const counterpart = candidates.find((each) => sameNames(each, signature)) ?? candidates[0];
+    // Of two with the same parameters the later one is the wider, or no call would reach it.
+    const counterpart = candidates.findLast((each) => sameNames(each, signature)) ?? candidates[0];
     if (counterpart === undefined) comparison.tell(place, 'can be called in fewer ways');
     else compareSignature(comparison, signature, counterpart, role, place);
   });
