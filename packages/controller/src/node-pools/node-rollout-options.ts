@@ -40,7 +40,7 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   /** The limit and the rollout policy, such as `{ maxUnavailable: 2, window: 'Mon-Thu 22:00-04:00' }`. Default: one node at a time. */
   readonly policy?: PoolPolicy | undefined;
   /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
-  readonly gates?: readonly Gate<GateFacts, N>[] | undefined;
+  readonly gates?: readonly ((node: Node & N, facts: GateFacts) => ReturnType<Gate>)[] | undefined;
   /** Whether a node runs the target, for example by its kubelet version. Default: whether a rollout has updated it to the target. */
   readonly isUpdated?: ((node: Node & N, target: string) => boolean) | undefined;
   /** Returns the nodes that the rollout goes on without, by name. It is asked as often as `target`. Default: none. */

@@ -20,14 +20,9 @@ export interface GateFacts {
  * Says why a node must not start its update now, or returns undefined. It must be synchronous. It is asked again after each node that gets
  * a slot. It does not stop an update that has begun.
  *
- * `N` is your client's type for a Node, such as `V1Node`. The node has all of its fields, but its times are RFC 3339 strings, not Dates.
- *
  * @example const backup: Gate = (node) => (node.metadata?.labels?.['backup'] ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
  */
-export type Gate<Facts extends GateFacts = GateFacts, N = unknown> = (
-  node: Node & N,
-  facts: Facts,
-) => Omit<Cause<string>, 'action'> | undefined;
+export type Gate<Facts extends GateFacts = GateFacts> = (node: Node, facts: Facts) => Omit<Cause<string>, 'action'> | undefined;
 
 /** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
 export function callerBlocker(gates: readonly Gate[], node: Node, facts: GateFacts): Blocker | undefined {

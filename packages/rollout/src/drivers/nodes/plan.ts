@@ -24,6 +24,9 @@ import { requireValidInput } from './input.js';
 import { type Leavers, type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
+/** Lets the compiler find the caller's type for a Node. */
+type SnapshotOf<N> = NodesSnapshot & { readonly nodes: readonly N[] };
+
 /** An empty list or one of type `any` says nothing about the caller's type for a Node. */
 type Known<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
 
@@ -38,12 +41,11 @@ type Known<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
  * for (const { writes } of plan.decisions) await send(writes);
  */
 export function planNodes<N = unknown>(
-  snapshot: NodesSnapshot & { readonly nodes: readonly N[] },
+  snapshot: NodesSnapshot | SnapshotOf<N>,
   policy: PoolPolicy,
   time: string | Date,
   options?: NodesOptions<Known<N>>,
 ): NodesPlan;
-export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options?: NodesOptions): NodesPlan;
 export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: string | Date, options: NodesOptions = {}): NodesPlan {
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);

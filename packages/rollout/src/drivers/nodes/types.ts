@@ -51,10 +51,10 @@ export interface NodesSnapshot {
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
-/** What `planNodes` cannot read from the objects. `N` is your client's type for a Node, as for a `Gate`. */
+/** What `planNodes` cannot read from the objects. `N` is your type for a Node, such as `V1Node`. Its times are strings, not Dates. */
 export interface NodesOptions<N = unknown> {
   /** Your own reasons to keep a node from starting. They are asked after holds, and before our other gates. Default: none. */
-  readonly gates?: readonly Gate<GateFacts, N>[] | undefined;
+  readonly gates?: readonly ((node: Node & N, facts: GateFacts) => ReturnType<Gate>)[] | undefined;
   /**
    * Whether a node runs the target, for example by its kubelet version. A success counts only once this is true. Default: whether a plan
    * has noted the target on the node, so that a node which joins the pool is updated once.

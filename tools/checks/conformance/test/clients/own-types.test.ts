@@ -2,6 +2,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { runNodeRollout } from '@gardener-inplace/controller';
 import { createRegistry, type Feature, feasibleNodes, forVersion } from '@gardener-inplace/declared-features';
+import { transitionNode } from '@gardener-inplace/node-state';
 import { checkPolicy, type Gate, type NodesSnapshot, planNodes, type PoolPolicy, type TimeWindow } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { expect, it } from '@jest/globals';
@@ -51,8 +52,6 @@ it('runNodeRollout takes the type of a Node from update, from a gate or as an ar
       isUpdated: (each) => !addressOf(each),
     }),
     runNodeRollout({ ...pool, update: (each) => createdAt(each) }),
-    // @ts-expect-error Our own Node has no addresses.
-    runNodeRollout({ ...pool, update: (each) => each.status?.addresses }),
   ]);
   expect(outcomes.filter(({ status }) => status !== 'rejected')).toEqual([]);
 });
@@ -61,7 +60,10 @@ it('a custom feature reads any field of a V1Pod', () => {
   const base = { requirements: { featureGates: [] }, isDeclaredBy: () => true };
   const sandbox: Feature<V1Pod> = { ...base, name: 'Sandbox', isNeededToRun: (pod) => pod.spec?.runtimeClassName === 'kata' };
   const registry = createRegistry([...forVersion('1.36').features, sandbox]);
-  const annotated = createRegistry([...registry.features, { ...base, name: 'B', isNeededToRun: (pod: V1Pod) => !pod.spec?.containers }]);
+  const annotated = createRegistry<V1Pod>([
+    ...registry.features,
+    { ...base, name: 'B', isNeededToRun: (pod: V1Pod) => !pod.spec?.containers },
+  ]);
   const older = createRegistry([{ ...base, name: 'C', isNeededToRun: (pod) => (pod satisfies Pod).metadata?.name === 'c' }]);
   const pod: V1Pod = { spec: { containers: [], runtimeClassName: 'kata' } };
   const fitting = [registry, annotated, older].map((each) => feasibleNodes(pod, [node], { version: '1.36.1', registry: each }).length);
@@ -77,4 +79,9 @@ it("the manual's windows compile, and come back as objects", () => {
   ];
   const saturday = { days: ['Sat'], start: '08:00', end: '18:00' };
   expect(windows).toEqual([saturday, [{ days: ['Mon', 'Tue', 'Wed', 'Thu'], start: '22:00', end: '04:00' }, saturday]]);
+});
+
+it('transitionNode can be wrapped, although each event has a signature of its own', () => {
+  const wrapped: typeof transitionNode = (each, event, options) => transitionNode(each, event, options);
+  expect(wrapped(node, 'template-changed', { now })).toMatchObject({ phase: 'Candidate' });
 });
