@@ -60,8 +60,8 @@ process.on('message', ({ id, order, ...rest }) => {
     (error) => tell({ id, error: error.message }),
   );
 });
-process.on('disconnect', end);
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, end);
+process.on('disconnect', () => void end());
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void end());
 // Whoever called may be gone already.
-if (process.connected) process.send({ folder }, (error) => error && end());
+if (process.connected) process.send({ folder }, (error) => void (error && end()));
 else void end();
