@@ -223,6 +223,17 @@ it('an update that outlasts its timeout fails the node while it runs, and its la
   expect([summary(), replica.plan?.isComplete]).toEqual([['one v2 finished'], true]);
 });
 
+it('a new target fails too while the call for the last one hangs, and a warning says why', async () => {
+  let target = 'v2';
+  const replica = await start('one', { target: () => target, flashMinutes: 60, ignoresSignal: true, policy: { updateTimeout: '5m' } });
+  await until(() => phase() === 'Failed');
+  target = 'v3';
+  await until(() => phase() === 'Ready');
+  await until(() => phase() === 'Failed', 6);
+  expect([phase(), summary()]).toEqual(['Failed', ['one v2 undefined']]);
+  expect(replica.warnings).toContain('node/a: the update to v2 ignores its signal, and no other begins until it ends');
+});
+
 it('an error of the rollout is thrown once the running update has ended and is recorded', async () => {
   let target = 'v2';
   const replica = await start('one', { target: () => target, flashMinutes: 3 });
@@ -269,6 +280,18 @@ describe('replicas with different targets', () => {
     newer.kill();
     await until(() => reached() === 'v2', 6);
     expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'old v2 finished']);
+  });
+
+  it('return to the newer one when it was only cut off', async () => {
+    const older = await start('old', { flashMinutes: 0 });
+    await until(() => older.plan?.isComplete);
+    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
+    await until(() => newer.plan?.isComplete);
+    const end = cutOff('new');
+    await until(() => reached() === 'v2', 6);
+    end();
+    await pass(15);
+    expect(flashes.map(({ target }) => target)).toEqual(['v2', 'v3', 'v2', 'v3']);
   });
 
   it('work together again once both have learnt the new target', async () => {

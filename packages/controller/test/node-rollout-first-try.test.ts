@@ -39,23 +39,34 @@ afterEach(async () => {
 });
 
 describe('warnings', () => {
-  const refused = () => Promise.reject(new Error('fetch failed', { cause: new Error('connect ECONNREFUSED 127.0.0.1:443') }));
+  const refused = () =>
+    Promise.reject(
+      new Error('fetch failed', { cause: Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:443'), { code: 'ECONNREFUSED' }) }),
+    );
 
   it('a rollout that goes well needs no signal, and prints nothing', async () => {
     expect([(await runNodeRollout(optionsWith({})))?.isComplete, printed]).toEqual([true, []]);
   });
 
-  it('a failed update goes to standard error and to the node, with its cause', async () => {
+  it('a failed update goes to standard error with its cause, and to the node with the code of that', async () => {
     await runNodeRollout(optionsWith({ update: refused }));
     const chain = 'fetch failed: connect ECONNREFUSED 127.0.0.1:443';
     expect(printed).toEqual([`warning: pool metal: node/a: the update to v2 failed: ${chain}\n`, expect.stringContaining('retry')]);
-    expect(decodeNode(node()).marks.failureMessage).toBe(chain);
+    expect(decodeNode(node()).marks.failureMessage).toBe('fetch failed: ECONNREFUSED');
   });
 
   it('nothing is printed if the caller takes them', async () => {
     const onWarning = jest.fn();
     await runNodeRollout(optionsWith({ update: refused, onWarning }));
     expect([printed, onWarning.mock.calls.length]).toEqual([[], 2]);
+  });
+
+  it('an error of onWarning is thrown once the failure is on the node', async () => {
+    const onWarning = (): never => {
+      throw new Error('the log is full');
+    };
+    await expect(runNodeRollout(optionsWith({ update: refused, onWarning }))).rejects.toThrow('the log is full');
+    expect(decodeNode(node()).phase).toBe('Failed');
   });
 
   it('an empty pool names its labels, and is rolled out once a node has them', async () => {

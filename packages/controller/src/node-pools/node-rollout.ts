@@ -40,8 +40,17 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
   const rivals = createRivalTargets(clock, onWarning);
   const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
   const { isStandingBy } = rivals;
-  const updates =
-    update && startUpdates({ client, lease, update: update as Update, timeoutMilliseconds, clock, onWarning, isStandingBy }, stop);
+  // An update warns outside the loop, where an error of the callback would end the process.
+  const broken = new AbortController();
+  function warnOfUpdate(text: string): void {
+    try {
+      onWarning(text);
+    } catch (error) {
+      broken.abort(error);
+    }
+  }
+  const forUpdates = { client, lease, timeoutMilliseconds, clock, onWarning: warnOfUpdate, isStandingBy };
+  const updates = update && startUpdates({ ...forUpdates, update: update as Update }, stop);
 
   let lastAlarm: string | undefined;
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
@@ -57,9 +66,11 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
   const isBusy = updates?.isBusy;
   const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied, isBusy };
   try {
-    return await runNodePool(labelledPool(options, rivals), shared, stop);
+    const plan = await runNodePool(labelledPool(options, rivals), shared, updates ? AbortSignal.any([stop, broken.signal]) : stop);
+    broken.signal.throwIfAborted();
+    return plan;
   } catch (error) {
-    if (isBusy?.()) onWarning(`the rollout ends once its running updates have: ${describeError(error)}`);
+    if (isBusy?.()) warnOfUpdate(`the rollout ends once its running updates have: ${describeError(error)}`);
     throw error;
   } finally {
     await updates?.close();
@@ -112,7 +123,7 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
           [targetAnnotation]: target,
           [updatingAnnotation]: updating,
         }),
-        ...(annotationOf(lease, rivalAnnotation) !== undefined && { [rivalAnnotation]: null }),
+        ...rivals.annotationsFor(lease, target),
       };
       const described = describeNodesLease(lease, { ...snapshot, labels, policy, options: asked, refusals });
       const metadata =

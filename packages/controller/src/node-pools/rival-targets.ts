@@ -8,6 +8,9 @@ export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 /** The target of a replica that stands by. The one in charge answers by removing it. */
 export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
 
+/** The target of a replica that did not answer. If it was only cut off, it takes the pool back. */
+const displacedAnnotation = 'inplace.gardener.cloud/nodes-displaced-target';
+
 /** The replica in charge reads the Lease every 10 seconds. */
 const answerMilliseconds = 60_000;
 const shortestPauseMilliseconds = 15_000;
@@ -23,6 +26,8 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
   /** This replica's target, once the Lease has held it. */
   let stated: string | undefined;
   let standby: Standby | undefined;
+  /** The target that this replica is about to replace for lack of an answer. */
+  let displaced: string | undefined;
 
   function beginStandby(stored: string, own: string): Standby {
     onWarning(`another replica has changed the target from ${own} to ${stored}; this one stands by for as long as the other runs`);
@@ -42,12 +47,24 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
       standby.pause = Math.min(2 * standby.pause, longestPauseMilliseconds);
     },
 
+    /** What the replica in charge has to change in the Lease's annotations. Null removes one. */
+    annotationsFor(lease: KubeObject | undefined, own: string): Readonly<Record<string, string | null>> {
+      const { annotations = {} } = lease?.metadata ?? {};
+      const isReplacing = annotations[targetAnnotation] !== own;
+      return {
+        ...(annotations[rivalAnnotation] !== undefined && { [rivalAnnotation]: null }),
+        ...(isReplacing && annotations[displacedAnnotation] !== displaced && { [displacedAnnotation]: displaced ?? null }),
+      };
+    },
+
     /** What to do after reading the Lease. */
     decide(lease: KubeObject | undefined, own: string): 'plan' | 'ask' | 'wait' {
       const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
       const stored = annotations[targetAnnotation];
       if (stored === own) stated = own;
-      if (stored === undefined || stored === own || stated !== own) {
+      if (stored !== displaced) displaced = undefined;
+      const mayReplace = stated !== own || annotations[displacedAnnotation] === own;
+      if (stored === undefined || stored === own || mayReplace) {
         standby = undefined;
         return 'plan';
       }
@@ -56,6 +73,7 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
       if (standby.silenceOf(resourceVersion) < answerMilliseconds) return 'wait';
       onWarning(`the replica with the target ${stored} no longer answers; this one goes on with ${own}`);
       stated = undefined;
+      displaced = stored;
       standby = undefined;
       return 'plan';
     },

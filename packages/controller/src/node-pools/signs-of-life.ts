@@ -13,6 +13,8 @@ export interface Carried {
   readonly failure?: string | undefined;
   /** The machine's `systemUUID`. */
   readonly host?: string | undefined;
+  /** The UID of the Node that was updated. */
+  readonly uid?: string | undefined;
   /** Milliseconds since 1970. */
   readonly until: number;
 }

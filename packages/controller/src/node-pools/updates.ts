@@ -11,7 +11,7 @@ import { claimId } from '@gardener-inplace/node-state/marks';
 import { find } from '../loop/live-nodes.js';
 import { mayPass } from './outage.js';
 import { type Carried, createSignsOfLife } from './signs-of-life.js';
-import { describeError } from './warnings.js';
+import { describeError, summarizeError } from './warnings.js';
 
 export type Update = (node: Node, target: string, signal: AbortSignal) => unknown;
 
@@ -129,15 +129,16 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
   }
 
   /** Whether the Node has registered in place of one that an update deleted. The server's time holds if this clock is ahead. */
-  function isSuccessor(node: Node, { host, until }: Carried): boolean {
+  function isSuccessor(node: Node, { host, uid, until }: Carried): boolean {
     const registered = Date.parse(node.metadata?.creationTimestamp ?? '');
-    return host === hostOf(node) && (clock.now() < until || registered < until);
+    const isNew = uid !== undefined && uid !== node.metadata?.uid;
+    return host === hostOf(node) && (clock.now() < until || (isNew && registered < until));
   }
 
   /** Fails the node while its call goes on. A late success still counts. */
   async function recordTimeout(run: Run): Promise<void> {
     const node = await read(nameOf(run.node));
-    if (node === undefined || !showsAttempt(node, run) || decodeNode(node).phase !== 'Updating') return;
+    if (node === undefined || !showsAttempt(node, run)) return;
     const next = transitionNode(node, 'deadline-passed', { now: new Date(clock.now()), vocabulary: run.vocabulary });
     for (const { body } of next.ok ? next.patches : []) await patch(nameOf(node), body);
   }
@@ -161,22 +162,24 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     const overdue = new AbortController();
     let hasEnded = false;
     let recording: Promise<void> | undefined;
-    const deadline = clock.startTimer(timeoutMilliseconds, () => {
+    let deadline = clock.startTimer(timeoutMilliseconds, onOverdue);
+    function onOverdue(): void {
+      if (overdue.signal.aborted)
+        onWarning(`node/${name}: the update to ${run.target} ignores its signal, and no other begins until it ends`);
       overdue.abort(new Error('the update did not finish in time'));
-      recording = persist(
-        name,
-        () => recordTimeout(run),
-        () => hasEnded,
-      );
-    });
+      const write = () => recordTimeout(run);
+      recording = Promise.resolve(recording).then(() => persist(name, write, () => hasEnded));
+      // A retry cannot begin while this call hangs, so it fails too.
+      deadline = clock.startTimer(Math.max(timeoutMilliseconds, 60_000), onOverdue);
+    }
     try {
       await update(run.node, run.target, AbortSignal.any([stop, overdue.signal]));
       return {};
     } catch (error) {
       if (stop.aborted) return 'stopped';
-      const failure = describeError(overdue.signal.aborted ? overdue.signal.reason : error);
-      onWarning(`node/${name}: the update to ${run.target} failed: ${failure}`);
-      return { failure };
+      const cause: unknown = overdue.signal.aborted ? overdue.signal.reason : error;
+      onWarning(`node/${name}: the update to ${run.target} failed: ${describeError(cause)}`);
+      return { failure: summarizeError(cause) };
     } finally {
       hasEnded = true;
       deadline.cancel();
@@ -197,7 +200,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     const givesUp = (error: unknown): boolean => (stop.aborted || (isStopping() && !mayPass(error))) && (roundsLeft -= 1) < 0;
     if (await persist(name, () => record(run, outcome.failure), givesUp)) return life.note(name, null);
     const until = clock.now() + carriedMilliseconds;
-    life.note(name, { stopped, carried: { target: run.target, failure: outcome.failure?.slice(0, 200), host: hostOf(run.node), until } });
+    const { target, node } = run;
+    const carried = { target, failure: outcome.failure?.slice(0, 200), host: hostOf(node), uid: node.metadata?.uid, until };
+    life.note(name, { stopped, carried });
   }
 
   return {

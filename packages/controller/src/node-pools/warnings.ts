@@ -20,15 +20,26 @@ const longestObject = 500;
 const secretKey = /pass|secret|token|key|auth|cookie|credential/i;
 
 /** The message of a thrown value, followed by those of its causes: `fetch failed: connect ECONNREFUSED 127.0.0.1:443`. */
-export function describeError(thrown: unknown): string {
+export const describeError = (thrown: unknown): string => joined(chainOf(thrown).map(messageOf));
+
+/** For a Node, which many may read. A cause may quote a command line, so only its code is kept: `fetch failed: ECONNREFUSED`. */
+export const summarizeError = (thrown: unknown): string => joined([messageOf(thrown), ...chainOf(thrown).map(codeOf)]);
+
+function chainOf(thrown: unknown): readonly unknown[] {
   const chain = new Set([thrown]);
-  const messages: string[] = [];
-  for (const each of chain) {
-    const message = messageOf(each);
-    if (!messages.some((earlier) => earlier.includes(message))) messages.push(message);
-    for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
-  }
-  return messages.filter((message) => message !== '').join(': ') || 'no reason was given';
+  for (const each of chain) for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
+  return [...chain];
+}
+
+/** Leaves out what an earlier message has said already. */
+function joined(messages: readonly string[]): string {
+  const isNew = (message: string, index: number) => message !== '' && !messages.slice(0, index).some((each) => each.includes(message));
+  return messages.filter(isNew).join(': ') || 'no reason was given';
+}
+
+function codeOf(thrown: unknown): string {
+  const { code } = Object(thrown) as { readonly code?: unknown };
+  return typeof code === 'string' ? code : '';
 }
 
 /** A connection that fails on several addresses has no message, but an error for each. */

@@ -71,7 +71,7 @@ export function transitionNode(node: ObjectInput<Node>, event: 'result-rejected'
 /** Your controller sends this when the agent keeps reporting success for another target. The node fails. */
 export function transitionNode(node: ObjectInput<Node>, event: 'rejected-too-often', options: TransitionNodeOptions): NodeTransition;
 /**
- * Your controller sends this when it finishes an update that another orchestrator began, or when the node has lost its cordon. It claims
+ * Your controller sends this when it finishes an update that another orchestrator began, or when a Draining node has lost its cordon. It claims
  * and cordons the node.
  */
 export function transitionNode(node: ObjectInput<Node>, event: 'taken-over', options: TransitionNodeOptions): NodeTransition;
