@@ -56,9 +56,10 @@ describe('warnings', () => {
   });
 
   it('nothing is printed if the caller takes them', async () => {
-    const onWarning = jest.fn();
+    const warnings: string[] = [];
+    const onWarning = (text: string): void => void warnings.push(text);
     await runNodeRollout(optionsWith({ update: refused, onWarning }));
-    expect([printed, onWarning.mock.calls.length]).toEqual([[], 2]);
+    expect([printed, warnings.length]).toEqual([[], 2]);
   });
 
   it('an error of onWarning is thrown once the failure is on the node', async () => {
@@ -123,12 +124,12 @@ describe('options', () => {
     [{ policy: { gates: [] } }, 'policy.gates is not a known key'],
     [{ policy: { dryRun: true } }, 'policy.dryRun is not a known key'],
   ])('%j is refused before any write', async (more, message) => {
-    const writes = jest.fn();
-    cluster.onWrite(writes);
+    let writes = 0;
+    cluster.onWrite(() => void (writes += 1));
     const running = runNodeRollout(optionsWith(more));
     await expect(running).rejects.toThrow(TypeError);
     await expect(running).rejects.toThrow(message);
-    expect(writes).not.toHaveBeenCalled();
+    expect(writes).toBe(0);
   });
 
   it('an AbortController in place of its signal is refused', async () => {

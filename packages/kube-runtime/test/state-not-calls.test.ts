@@ -24,6 +24,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/cli/test/bad-versions/endpoint.ts': 'a request on its way, which virtual time has to wait for',
   'packages/controller/test/calls/commands.test.ts': 'the timeout of a command, which must not pass before the command has started',
   'packages/controller/test/calls/requests.test.ts': 'a machine that sleeps, and the proxy variable of the process',
+  'packages/controller/test/node-rollout-first-try.test.ts': 'what is written to standard error',
   'packages/controller/test/planner-facts.test.ts': 'what the planners are given, and how often they are asked',
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
   'packages/kube-runtime/test/client/watch.test.ts': 'the keep-alive of a socket, which can not be read',
