@@ -40,7 +40,9 @@ const cutOff = (userAgent?: string) =>
 beforeEach(async () => {
   time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
-  [flashes, stops, phases] = [[], [], new Set()];
+  flashes = [];
+  stops = [];
+  phases = new Set();
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
   cluster.store.put(resources.nodes, { metadata: { name: 'a', labels: { pool: 'metal' } }, status });
   cluster.onWrite(() => void phases.add(phase()));
@@ -127,13 +129,14 @@ describe('an outage of the API server', () => {
     expect(replica.error).toMatchObject({ code: 503 });
   });
 
-  it('is no silence for a replica that is back first', async () => {
+  it('does not count as silence for the replica that reconnects first', async () => {
     const policy = { updateTimeout: '4m' };
     await start('one', { policy, flashMinutes: 3 });
     await flashing();
     const other = await start('two', { policy });
     await pass(1);
-    const [endForOne, endForTwo] = [cutOff('one'), cutOff('two')];
+    const endForOne = cutOff('one');
+    const endForTwo = cutOff('two');
     await pass(8);
     endForTwo();
     await pass(1);
@@ -301,7 +304,8 @@ describe('replicas with different targets', () => {
     await until(() => first.plan?.isComplete && second.plan?.isComplete);
     targets.one = 'v3';
     await pass(3);
-    [targets.two, second.plan] = ['v3', undefined];
+    targets.two = 'v3';
+    second.plan = undefined;
     await pass(1);
     expect([flashes.map(({ target }) => target), second.plan]).toEqual([['v2', 'v3'], expect.objectContaining({ isComplete: true })]);
   });

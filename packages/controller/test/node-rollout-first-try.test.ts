@@ -137,7 +137,7 @@ describe('options', () => {
   });
 
   it.each([
-    [{ log: 'debug', name: 'firmware', namespace: 'ops', timeout: 5, version: 2 }],
+    [{ log: 'debug', name: 'firmware', namespace: 'ops', timeout: 5, version: 2, rerun: true }],
     [{ dryRun: false, window: undefined }],
     [{ maxUnavailable: 2, policy: { maxUnavailable: 2 } }],
   ])('%j is allowed', async (more) => {

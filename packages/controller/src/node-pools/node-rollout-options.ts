@@ -1,4 +1,4 @@
-import { isRecord, marks, nearestName, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
+import { isRecord, marks, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type { Gate, NodesPlan, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';
@@ -94,8 +94,8 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
 }
 
 /**
- * Options that ask for care, and would be ignored. Other unknown options are allowed, because callers spread their own settings into
- * them. So is a policy key that the policy has too.
+ * Reports options that are meant to restrict the rollout but would have no effect. Other unknown options are allowed, because callers
+ * spread their own settings into the object. A policy key is allowed too if `policy` has the same value for it.
  */
 function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   const policy = isRecord(options['policy']) ? options['policy'] : {};
@@ -103,8 +103,8 @@ function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   if (options['signal'] !== undefined && signal === undefined) yield '"signal" is not an option; pass it as the second argument.';
   const stated = Object.entries(options).filter(([key, value]) => value !== undefined && !optionNames.includes(key));
   for (const [key, value] of stated) {
-    if (value && nearestName(key, ['dryRun']) !== undefined)
-      yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
+    const isDryRun = key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;
+    if (isDryRun && value) yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
     const [asOption] = nearMisses({ [key]: value }, optionNames, 'option');
     const [asPolicyKey] = nearMisses({ [key]: value }, policyKeys, 'option');
     if (policyKeys.includes(key)) {

@@ -1,14 +1,15 @@
-// Replicas disagree about the target while their Deployment rolls. The target that was set last wins: a replica writes its own to the
-// Lease once, and stands by if another replaces it. It asks in the Lease whether that other one is alive, and goes on if nobody answers.
+// While their Deployment rolls, replicas disagree about the target. The target that was set last wins: each replica writes its own to the
+// Lease once, and stands by if another replica replaces it. From time to time it then writes a question to the Lease, which the replica in
+// charge removes. If the question stays for a minute, that replica is taken to be gone.
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
 /** The record is opaque, so its target is stored beside it. */
 export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
-/** The target of a replica that stands by. The one in charge answers by removing it. */
+/** The question of a replica that stands by. Its value is that replica's target. */
 export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
 
-/** The target of a replica that did not answer. If it was only cut off, it takes the pool back. */
+/** The target of a replica that did not answer. If that replica had only lost its connection, it takes the pool back. */
 const displacedAnnotation = 'inplace.gardener.cloud/nodes-displaced-target';
 
 /** The replica in charge reads the Lease every 10 seconds. */
@@ -20,22 +21,27 @@ interface Standby {
   readonly silenceOf: ReturnType<typeof measureSilence>;
   pause: number;
   askAt: number;
+  /** The question is still in the Lease, and its time is up. */
+  isUnanswered: boolean;
 }
 
 export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (text: string) => void) {
   /** This replica's target, once the Lease has held it. */
   let stated: string | undefined;
   let standby: Standby | undefined;
-  /** The target that this replica is about to replace for lack of an answer. */
-  let displaced: string | undefined;
 
   function beginStandby(stored: string, own: string): Standby {
     onWarning(`another replica has changed the target from ${own} to ${stored}; this one stands by for as long as the other runs`);
-    return { silenceOf: measureSilence(clock, answerMilliseconds), pause: shortestPauseMilliseconds, askAt: clock.monotonic() };
+    return {
+      silenceOf: measureSilence(clock, answerMilliseconds),
+      pause: shortestPauseMilliseconds,
+      askAt: clock.monotonic(),
+      isUnanswered: false,
+    };
   }
 
   return {
-    isStandingBy: (): boolean => standby !== undefined,
+    isStandingBy: (): boolean => standby !== undefined && !standby.isUnanswered,
 
     /** Notes that this replica has written its target. */
     stored: (own: string): void => void (stated = own),
@@ -51,6 +57,7 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
     annotationsFor(lease: KubeObject | undefined, own: string): Readonly<Record<string, string | null>> {
       const { annotations = {} } = lease?.metadata ?? {};
       const isReplacing = annotations[targetAnnotation] !== own;
+      const displaced = standby?.isUnanswered ? annotations[targetAnnotation] : undefined;
       return {
         ...(annotations[rivalAnnotation] !== undefined && { [rivalAnnotation]: null }),
         ...(isReplacing && annotations[displacedAnnotation] !== displaced && { [displacedAnnotation]: displaced ?? null }),
@@ -62,20 +69,19 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
       const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
       const stored = annotations[targetAnnotation];
       if (stored === own) stated = own;
-      if (stored !== displaced) displaced = undefined;
       const mayReplace = stated !== own || annotations[displacedAnnotation] === own;
       if (stored === undefined || stored === own || mayReplace) {
         standby = undefined;
         return 'plan';
       }
       standby ??= beginStandby(stored, own);
-      if (annotations[rivalAnnotation] === undefined) return clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
-      if (standby.silenceOf(resourceVersion) < answerMilliseconds) return 'wait';
-      onWarning(`the replica with the target ${stored} no longer answers; this one goes on with ${own}`);
-      stated = undefined;
-      displaced = stored;
-      standby = undefined;
-      return 'plan';
+      const hasAsked = annotations[rivalAnnotation] !== undefined;
+      const isUnanswered = hasAsked && standby.silenceOf(resourceVersion) >= answerMilliseconds;
+      if (isUnanswered && !standby.isUnanswered)
+        onWarning(`the replica with the target ${stored} no longer answers; this one goes on with ${own}`);
+      standby.isUnanswered = isUnanswered;
+      if (isUnanswered) return 'plan';
+      return !hasAsked && clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
     },
   };
 }

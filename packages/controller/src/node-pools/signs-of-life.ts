@@ -108,7 +108,7 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
     /**
      * Returns a function that reads the node's note. It takes the start of the attempt that the Node shows as running, if any.
      *
-     * A silent process may only be cut off. It aborts its call at the timeout, so nobody repeats the call any sooner.
+     * A silent process may have lost its connection and still be updating. It aborts its call at the timeout, so we wait at least as long.
      */
     watch(node: string, timeoutMilliseconds: number, signal: AbortSignal) {
       const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);

@@ -34,6 +34,8 @@ interface Run extends Order {
 }
 
 const pollMilliseconds = 2000;
+/** The shortest time between two warnings about a call that ignores its signal. */
+const reminderMilliseconds = 60_000;
 /** Once the program is stopping, a result is tried for about ten seconds. */
 const lastRounds = 10;
 /** For how long the outcome of an update that deleted its Node is kept for the Node that registers next. */
@@ -170,7 +172,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       const write = () => recordTimeout(run);
       recording = Promise.resolve(recording).then(() => persist(name, write, () => hasEnded));
       // A retry cannot begin while this call hangs, so it fails too.
-      deadline = clock.startTimer(Math.max(timeoutMilliseconds, 60_000), onOverdue);
+      deadline = clock.startTimer(Math.max(timeoutMilliseconds, reminderMilliseconds), onOverdue);
     }
     try {
       await update(run.node, run.target, AbortSignal.any([stop, overdue.signal]));
@@ -195,9 +197,13 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     life.note(name, { runningAt: clock.now(), timeout: timeoutMilliseconds });
     const outcome = run.known ?? (await call(run));
     if (outcome === 'stopped') return life.note(name, { stopped });
-    // An outcome that is dropped means a second call, so it outlasts any outage.
+    // A lost outcome would cause a second call, so keep trying through any outage.
     let roundsLeft = lastRounds;
-    const givesUp = (error: unknown): boolean => (stop.aborted || (isStopping() && !mayPass(error))) && (roundsLeft -= 1) < 0;
+    function givesUp(error: unknown): boolean {
+      const isHopeless = closing.signal.aborted && !mayPass(error);
+      if (stop.aborted || isHopeless) roundsLeft -= 1;
+      return roundsLeft < 0;
+    }
     if (await persist(name, () => record(run, outcome.failure), givesUp)) return life.note(name, null);
     const until = clock.now() + carriedMilliseconds;
     const { target, node } = run;

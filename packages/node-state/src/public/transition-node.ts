@@ -96,7 +96,8 @@ export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, option
 export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): NodeTransition {
   requireOptions('transitionNode', options, event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now']);
   const found = readableNode(node);
-  const [mistake] = [...(found.metadata?.name ? [] : ['the first argument must be a Node with a name']), ...mistakesIn(event, options)];
+  if (!found.metadata?.name) throw new TypeError('transitionNode: the first argument must be a Node with a name');
+  const [mistake] = mistakesIn(event, options);
   if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
   const { now: _, ...given } = toPlain<Partial<EncodeContext>>(options);
   const gepLabels = [marks.readyForUpdate, marks.readyToUpdate, marks.updateSuccessful, marks.updateFailed];

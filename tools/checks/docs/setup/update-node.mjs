@@ -52,7 +52,8 @@ CoreV1Api.prototype.createNamespacedPodEviction = async function (request) {
   if (evictions.length === 3) await core.deleteNamespacedPod({ namespace, name: 'app', gracePeriodSeconds: 0 });
 };
 
-let [beats, conflicts] = [0, 0];
+let beats = 0;
+let conflicts = 0;
 const amidConflicts = (send) =>
   async function (request, options) {
     if (request.body.metadata.resourceVersion !== undefined && (beats += 1) % 2 === 1)

@@ -11,7 +11,7 @@ import type { Away, RolloutContext } from '../types.js';
 export interface ForecastGates {
   /** Why we select no node. */
   readonly ofPool: (now: string) => Blocker | undefined;
-  /** Why no node starts that a person has selected. */
+  /** Why the nodes that a person has selected do not start. */
   readonly ofPeople: (now: string) => Blocker | undefined;
   /** Why a waiting node does not start. */
   readonly ofNode: (name: string, now: string, away: Away) => Blocker | undefined;
@@ -23,7 +23,7 @@ const modelled: ReadonlySet<string> = new Set(['MANUAL', 'WAITING_FOR_SURGE']);
 /** A gate that names a new end this many times in a row is taken to hold for good. */
 const mostExtensions = 100;
 
-const nobody: Away = new Map();
+const noneAway: Away = new Map();
 
 /** When a wait ends by itself, in milliseconds. `Infinity` if the blocker names no end, or one that has passed. */
 export function endOfWait(blocker: Blocker | undefined, time: number): number {
@@ -80,7 +80,7 @@ export function forecastGates(rollout: RolloutContext, isRetried: (each: Rollout
   };
 }
 
-/** After its rest, a drain that was given up is assumed to succeed. */
+/** A drain that was given up is assumed to succeed once its backoff is over. */
 const nodeWait = (rollout: RolloutContext, each: RolloutNode, now: string, away: Away): Blocker | undefined =>
   gateBlocker({ ...rollout, now, away: () => away }, each) ?? unlessOver(setbackOf(rollout, each), now);
 
@@ -90,7 +90,7 @@ const setbackOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefi
 /** Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging that is under way succeeds. */
 export function lastingBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   if ((rollout.obstacleOf(each) ?? setbackOf(rollout, each)) === undefined) return undefined;
-  const { lasting } = firstOpening((now) => nodeWait(rollout, each, now, nobody), rollout.now);
+  const { lasting } = firstOpening((now) => nodeWait(rollout, each, now, noneAway), rollout.now);
   return lasting ?? stagingFailure(each.node, rollout);
 }
 
