@@ -1,7 +1,7 @@
 // Replicas of `runNodeRollout` with updates that take a quarter of an hour, amid outages, crashes and wrong clocks. Time is virtual.
 import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type Clock, createKubeClient, type Occurrence, sleep } from '@gardener-inplace/kube-runtime';
+import { type Check, type Clock, createKubeClient, createMetrics, type Occurrence, sleep } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import type { NodesPlan } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
@@ -253,6 +253,8 @@ it('an error of the rollout is thrown once the running update has ended and is r
 
 describe('replicas with different targets', () => {
   const reached = (): string | undefined => node().metadata?.annotations?.['inplace.gardener.cloud/reached-target'];
+  const lease = () => cluster.store.get(resources.leases, { namespace: 'kube-system', name: 'metal' })!;
+  const noted = (key: string): string | undefined => lease().metadata?.annotations?.[`inplace.gardener.cloud/${key}`];
 
   it('leave the pool to the newer one, and hardly write', async () => {
     const older = await start('old', { flashMinutes: 1 });
@@ -295,6 +297,40 @@ describe('replicas with different targets', () => {
     end();
     await pass(15);
     expect(flashes.map(({ target }) => target)).toEqual(['v2', 'v3', 'v2', 'v3']);
+  });
+
+  it('stay with the newer one if its answer comes while the older one takes over', async () => {
+    const older = await start('old', { flashMinutes: 0 });
+    await until(() => older.plan?.isComplete);
+    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
+    await until(() => newer.plan?.isComplete);
+    const targets = new Set<string | undefined>();
+    cluster.onWrite(() => void targets.add(noted('nodes-target')));
+    const endForNewer = cutOff('new');
+    await until(() => noted('nodes-rival-target'));
+    const endForOlder = cluster.faults.add({ match: { userAgent: 'old', verb: 'patch' }, effect: { type: 'error', code: 503 } });
+    await until(() => older.warnings.some((text) => text.includes('no longer answers')));
+    endForNewer();
+    await until(() => noted('nodes-rival-target') === undefined);
+    endForOlder();
+    await pass(10);
+    expect([[...targets], older.error, newer.error]).toEqual([['v3'], undefined, undefined]);
+  });
+
+  it('raise alerts only in the one in charge, and the other is ready again after an outage', async () => {
+    const metrics = createMetrics({ program: 'test', version: '1', withProcess: false });
+    let ready: Check | undefined;
+    const update = () => Promise.reject(new Error('bad image'));
+    const older = await start('old', { metrics, update, onWatching: (checks) => (ready = checks.ready) });
+    await until(() => older.plan?.poolStatus.needsPerson);
+    expect(await metrics.text()).toContain('needs_person{pool="metal"} 1');
+    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
+    await until(() => newer.plan?.isComplete);
+    const end = cutOff('old');
+    await until(() => ready!() !== undefined);
+    end();
+    await pass(2);
+    expect([ready!(), await metrics.text()]).toEqual([undefined, expect.stringContaining('needs_person{pool="metal"} 0')]);
   });
 
   it('work together again once both have learnt the new target', async () => {

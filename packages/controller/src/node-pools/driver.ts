@@ -47,6 +47,8 @@ interface Hooks<P, S> extends Required<Pick<LoopDriver, 'onStep' | 'onFailure'>>
   readonly onApplied: (plan: P, snapshot: S) => void;
   /** Called after `onApplied` if the server has confirmed that the plan is final. */
   readonly onFinal: (plan: P) => void;
+  /** Called in place of a plan while another replica is in charge. */
+  readonly onStandBy: () => void;
 }
 
 /** The Lease and the ConfigMap are not watched, so they are read at least this often. */
@@ -71,7 +73,11 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
   async function planPass(_: string, { signal, facts, replicas }: Pass): Promise<Plan> {
     const polled = await reader.poll(signal);
     const instead = kind.standBy?.(polled.lease);
-    if (instead !== undefined) return { ...nothingToDo(pollMilliseconds), begin: () => instead };
+    if (instead !== undefined) {
+      hooks.onStandBy();
+      // The replica in charge reports the pool, so the alerts of this one resolve.
+      return { ...nothingToDo(pollMilliseconds), view: 'gone', begin: () => instead };
+    }
     const leaseVersion = polled.lease?.metadata?.resourceVersion;
     const version = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
     const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;

@@ -78,6 +78,12 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     onWarning(`${text}; retrying`);
   }
 
+  function onPassed(): void {
+    outage.end();
+    unready = undefined;
+    conflicts = 0;
+  }
+
   function onFailure(error: unknown): void {
     creation.end();
     if (mayPass(error)) waitOut(error, error.message, `a request failed (${error.reason})`);
@@ -140,12 +146,12 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       else if (step.isRecord) [hasSeenLease, conflicts] = [true, 0];
     },
     onApplied(plan, snapshot) {
-      outage.end();
-      [unready, conflicts] = [undefined, 0];
+      onPassed();
       options.onApplied?.(plan, snapshot);
       if (dryRun !== undefined) endWith({ plan });
     },
     onFinal: (plan) => endWith({ plan }),
+    onStandBy: onPassed,
     onFailure(error, source) {
       if (source === 'first-list' && isListing(Object.values({ ...loop.caches }))) outage.end();
       // One broken watch is routine. If it stays broken, the next pass fails.
