@@ -43,7 +43,7 @@ export const withStop = (gates: ForecastGates, stop: Blocker | undefined): Forec
 });
 
 /** A wait that ends may hide another one, so `ask` is called again at each end. Returns when it first passes, or why it never does. */
-export function firstOpening(
+function firstOpening(
   ask: (now: string) => Blocker | undefined,
   from: string,
 ): { readonly opensAt?: string; readonly lasting?: Blocker | undefined } {
@@ -94,29 +94,47 @@ export function lastingBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   return lasting ?? stagingFailure(each.node, rollout);
 }
 
-/** The waits of single nodes during a simulation. A gate that has named an end is not asked again before it. */
+/** When a node that needs no free slot can start. Undefined if it never can. */
+export const openingFor = (gates: ForecastGates, name: string, from: string): string | undefined =>
+  firstOpening((now) => gates.ofPool(now) ?? gates.ofNode(name, now, noneAway), from).opensAt;
+
+interface Wait {
+  readonly blocker: Blocker;
+  readonly end: number;
+  /** It holds whichever nodes are away. */
+  readonly isCertain: boolean;
+  /** How often in a row a gate has named a new end. */
+  readonly extensions: number;
+}
+
+/** The waits of single nodes during a simulation. A gate that is certain to hold until its end is not asked again before that. */
 export class NodeWaits {
-  private readonly timed = new Map<string, { readonly blocker: Blocker; readonly end: number }>();
+  private readonly timed = new Map<string, Wait>();
 
   constructor(private readonly gates: ForecastGates) {}
 
   of(name: string, { now, time }: { readonly now: string; readonly time: number }, away: Away): Blocker | undefined {
     const known = this.timed.get(name);
-    if (known !== undefined && time < known.end) return known.blocker;
+    if (known?.isCertain === true && time < known.end) return known.blocker;
     const blocker = this.gates.ofNode(name, now, away);
     const end = endOfWait(blocker, time);
-    if (blocker === undefined || end === Infinity) this.timed.delete(name);
-    else this.timed.set(name, { blocker, end });
+    if (blocker === undefined || end === Infinity) {
+      this.timed.delete(name);
+      return blocker;
+    }
+    const isCertain = away.size === 0 || this.gates.ofNode(name, now, noneAway)?.until === blocker.until;
+    const extensions = known === undefined ? 0 : known.extensions + Number(time >= known.end);
+    this.timed.set(name, { blocker, end, isCertain, extensions });
     return blocker;
   }
 
   /** The first end after `time` that is waited for. */
-  nextEnd(time: number, isBusy: boolean): number {
+  nextEnd(time: number, withHolds: boolean): number {
     let next = Infinity;
-    for (const { blocker, end } of this.timed.values()) if (end > time && isWaitedFor(blocker, isBusy)) next = Math.min(next, end);
+    for (const { blocker, end, extensions } of this.timed.values())
+      if (end > time && extensions < mostExtensions && isWaitedFor(blocker, withHolds)) next = Math.min(next, end);
     return next;
   }
 }
 
-/** A node that is still held when all others are done is reported as left, so that one long hold does not hide how long the rest takes. */
-export const isWaitedFor = ({ code }: Blocker, isBusy: boolean): boolean => code !== 'HELD' || isBusy;
+export const isWaitedFor = ({ code }: Blocker, withHolds: boolean): boolean => code !== 'HELD' || withHolds;

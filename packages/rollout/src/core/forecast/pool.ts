@@ -75,12 +75,8 @@ export class SimulatedPool {
     this.context = { ...context, pods: [], podsOn, nodeNamed: (name) => this.nodes.get(name) ?? context.nodeNamed(name) };
   }
 
-  get isBusy(): boolean {
-    return this.ends.size > 0 || this.capacity.isJoining;
-  }
-
   /** The next time at which something happens that the policy does not decide. */
-  get nextEvent(): number {
+  nextEvent(withHolds: boolean): number {
     const { progress, time } = this.context;
     return Math.min(
       ...closingTimes(progress, time),
@@ -89,7 +85,7 @@ export class SimulatedPool {
       this.capacity.isJoining ? this.joinsAt : Infinity,
       endOfWait(this.stop, time),
       endOfWait(this.stopForPeople, time),
-      this.waits.nextEnd(time, this.isBusy),
+      this.waits.nextEnd(time, withHolds),
     );
   }
 

@@ -121,9 +121,9 @@ export class ForecastRecorder {
 }
 
 /** The next time at which the policy lets something start. */
-export function nextChance({ blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>, isBusy: boolean): number {
+export function nextChance({ blocker, skipped }: Pick<Starts, 'blocker' | 'skipped'>, withHolds: boolean): number {
   return [blocker, ...skipped.values()].reduce(
-    (next, each) => (each?.until === undefined || !isWaitedFor(each, isBusy) ? next : Math.min(next, Date.parse(each.until))),
+    (next, each) => (each?.until === undefined || !isWaitedFor(each, withHolds) ? next : Math.min(next, Date.parse(each.until))),
     Infinity,
   );
 }

@@ -8,11 +8,12 @@ import { windowWarnings } from '../gates/window.js';
 import { automatic, type RolloutNode } from '../node.js';
 import { observe } from '../observe/observe.js';
 import { verdictBlocker } from '../observe/tracks.js';
+import type { Starts } from '../outcome.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import { assume, healthyPod, type RolloutAssumptions } from './assumptions.js';
 import type { SimulatedNode } from './capacity.js';
-import { firstOpening } from './gates.js';
+import { openingFor } from './gates.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { SimulatedPool } from './pool.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
@@ -24,14 +25,14 @@ export function simulate(
   input: ForecastInput,
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): RolloutForecast {
-  const { context, verdicts, restarts, restartsAt, actual } = startingPoint(input, assumptions.now);
+  const { context, verdicts, restarts, actual } = startingPoint(input, assumptions.now);
   const { progress } = observe(context);
   const { rules } = context;
   const assumed = assume(caller, assumptions, { rules, durations: input.durations ?? progress.durations, size: input.nodes.length });
   const recorder = new ForecastRecorder(assumed, rules);
   const { groups = [{ size: input.nodes.length, surge: 0, joining: 0 }] } = input;
   const nodes = simulatedNodes(input, context, groups[0]!).map((each) =>
-    restarts.includes(nameOf(each.node)) ? { ...each, stage: 'granted' as const } : each,
+    restarts.has(nameOf(each.node)) ? { ...each, stage: 'granted' as const } : each,
   );
   const known = new Set(nodes.map(({ node }) => nameOf(node)));
   const lost = context.nodes.filter(({ node }) => !known.has(nameOf(node)));
@@ -41,7 +42,7 @@ export function simulate(
   for (const { node, state, stage, since, obstacle, isApplied } of [...pool.nodes.values()]) {
     const name = nameOf(node);
     if (state !== 'updating' || obstacle !== undefined) continue;
-    const begins = restarts.includes(name) ? restartsAt : assumed.begun;
+    const begins = restarts.get(name) ?? assumed.begun;
     if (stage === 'over' || isApplied === true) pool.start(name, begins);
     else pool.start(name, stage === 'granted' ? recorder.start(name, begins) : recorder.resume(name, since ?? started.get(name)));
   }
@@ -52,7 +53,7 @@ export function simulate(
     for (const name of decided.start) pool.start(name, pool.nodes.get(name)!.isApplied === true ? time : recorder.start(name, time));
     // After a change the gates are asked again at once, as they are in a cluster.
     if (decided.hasChanged) continue;
-    time = Math.min(nextChance(decided, pool.isBusy), pool.nextEvent);
+    time = nextTime(pool, decided);
     round += 1;
   }
 
@@ -70,21 +71,31 @@ export function simulate(
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 
-/** Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that has registered again `restarts` in its slot once the pool's gates are open. */
+/** A node that is still held when all others are done is reported as left, so that one long hold does not hide how long the rest takes. */
+function nextTime(pool: SimulatedPool, decided: Starts): number {
+  const next = (withHolds: boolean): number => Math.min(nextChance(decided, withHolds), pool.nextEvent(withHolds));
+  return next(false) === Infinity ? Infinity : next(true);
+}
+
+/**
+ * Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that
+ * has registered again starts in its slot once its gates are open. `restarts` has that time.
+ */
 function startingPoint(input: ForecastInput, now: string) {
   const hindered = new Set(input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node));
   const actual = startContext({ ...input, isBlocked: (node) => hindered.has(node), freeSlots: 0, now });
   const seen = observe(actual);
   const passing = { ...input.rules.policy, checks: [], hooks: [] };
-  const { opensAt } = firstOpening(input.ask.ofPool, now);
-  const restarts =
-    seen.verdicts.size === 0 || opensAt === undefined
-      ? []
-      : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.verdicts.size })).start.filter((name) =>
-          seen.verdicts.has(name),
-        );
+  const again =
+    seen.verdicts.size === 0 ? [] : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.verdicts.size })).start;
+  const restarts = new Map(
+    again.flatMap((name) => {
+      const opensAt = seen.verdicts.has(name) ? openingFor(input.ask, name, now) : undefined;
+      return opensAt === undefined ? [] : [[name, Date.parse(opensAt)] as const];
+    }),
+  );
   const lasting = [...seen.verdicts].filter(
-    ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.includes(name),
+    ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
   );
   const verdicts = new Map(lasting.map(([name, verdict]) => [name, verdictBlocker(name, verdict)]));
   const nodes = seen.context.nodes.map((each): RolloutNode =>
@@ -103,7 +114,7 @@ function startingPoint(input: ForecastInput, now: string) {
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
   const recovers = (name: string): boolean =>
-    restarts.includes(name) || nodes.some((each) => nameOf(each.node) === name && each.state === 'updating');
+    restarts.has(name) || nodes.some((each) => nameOf(each.node) === name && each.state === 'updating');
   const controlPlane =
     input.controlPlane &&
     new Map(
@@ -113,7 +124,6 @@ function startingPoint(input: ForecastInput, now: string) {
     context: startContext({ nodes, pods, rules, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
     verdicts,
     restarts,
-    restartsAt: Date.parse(opensAt ?? now),
     actual,
   };
 }

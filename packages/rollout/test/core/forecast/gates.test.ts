@@ -3,6 +3,7 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import type { poolGates } from '../../../src/core/gates/gates.js';
 import { explain, forecastPool, type Gate, type RolloutForecast } from '../../../src/index.js';
+import { holdAnnotation } from '../../../src/node/hold.js';
 import { blocked } from '../../../src/objects/blocker.js';
 import { Controlled } from '../../stories/gardener-pools.js';
 import { addNewGates, holds } from '../../stories/new-gates.js';
@@ -43,6 +44,11 @@ const apart: Gate = (node, { away = [] }) => {
     : undefined;
 };
 
+const apartForAnHour: Gate = (node, facts) => {
+  const answer = apart(node, facts);
+  return answer && { ...answer, until: at(60) };
+};
+
 describe("the caller's gates", () => {
   const use =
     (...gates: readonly Gate[]) =>
@@ -75,6 +81,11 @@ describe("the caller's gates", () => {
       policy: { maxUnavailable: 2 },
       steps: [[(pool) => [use(apart)(pool), pool.after(0)], '1+3 2 → done']],
     },
+    {
+      title: 'a gate names an end, but opens as soon as the partner is back',
+      policy: { maxUnavailable: 2 },
+      steps: [[(pool) => [use(apartForAnHour)(pool), pool.after(0)], '1+3 2 → done']],
+    },
   ])('agree with the forecast: $title', (story) => {
     expect(tell(story, 'planNodes')).toEqual(expectedOf(story, 'planNodes'));
   });
@@ -86,6 +97,14 @@ describe("the caller's gates", () => {
     ['the end is always five minutes ahead', [refusing((now) => new Date(Date.parse(now) + 300_000).toISOString())], '0:2 10:3 1 REFUSED'],
   ])('are forecast if %s', (_, gates, expected) => {
     expect(schedule(Object.assign(new Plain({}, 3), { gates }).forecast())).toBe(expected);
+  });
+
+  it('do not use up the forecast with an end that is always a second ahead', () => {
+    const polling: Gate = (node, { now }) =>
+      nameOf(node) === second && Date.parse(now) >= Date.parse(at(5))
+        ? { code: 'REFUSED', cause: 'not this one', until: new Date(Date.parse(now) + 1000).toISOString() }
+        : undefined;
+    expect(Object.assign(new Plain({}, 30), { gates: [polling] }).forecast().left).toEqual([second]);
   });
 });
 
@@ -108,6 +127,23 @@ describe('a forecast', () => {
     pool.register(first).after(0);
     expect(schedule(pool.forecast())).toBe('30:1 40:2 50:3');
     expect([pool.after(29), pool.after(1)]).toEqual([1, 2]);
+  });
+
+  it('lets a lost node that has registered again wait for its own gate', () => {
+    const pool = new Plain({}, 3);
+    pool.after(0);
+    pool.gates = [backup(first, 0, 45)];
+    pool.removeNode(first).after(0);
+    pool.register(first).after(0);
+    expect(schedule(pool.forecast())).toBe('45:1 55:2 65:3');
+    expect([pool.after(44), pool.after(1)]).toEqual([1, 2]);
+  });
+
+  it('starts a node whose hold ends while another waits for its gate', () => {
+    const pool = new Plain({}, 2).change(first, { metadata: { annotations: { [holdAnnotation]: JSON.stringify({ until: at(30) }) } } });
+    pool.gates = [backup(second, 0, 600)];
+    expect(schedule(pool.forecast())).toBe('30:1 600:2');
+    expect([pool.after(29), pool.after(1)]).toEqual([0, 1]);
   });
 
   it('does not let staging time out on its own clock', () => {
