@@ -162,6 +162,8 @@ describe('transitionNode', () => {
     [bare, 'drained', { now, vocabluary: 'gep' }, 'did you mean "vocabulary"?'],
     [bare, 'drained', { now, vocabulary: 'GEP' }, 'vocabulary must be gep or shipped'],
     [bare, 'slotGranted', { now }, 'did you mean "slot-granted"?'],
+    [bare, 'slot-granted', { now, target: 'v2', owner: 'o'.repeat(254) }, 'owner must have at most 200 characters'],
+    [{ ...bare, kind: 'Pod' }, 'template-changed', { now }, 'must be a Node with a name'],
     ['n1', 'drained', { now }, 'must be a Node with a name'],
   ])('throws a TypeError for mistake %#', (node, event, options, message) => {
     const call = () => transitionNode(node as never, event as never, options as never);

@@ -133,6 +133,23 @@ it('drained is refused for a node that someone has uncordoned, until it is cordo
   expect(decodeNode(after(open, ['taken-over', 'drained']))).toMatchObject({ phase: 'Ready', marks: { cordoned: true } });
 });
 
+it('attempt-started is refused for a node that someone has uncordoned, which can still fail', () => {
+  const open = changed(after(bare, ['template-changed', 'slot-granted', 'drained']), { spec: { unschedulable: null } });
+  expect(transitionNode(open, 'attempt-started', { now: at(9) })).toMatchObject({
+    error: { code: 'MARKS_IN_THE_WAY', help: expect.stringContaining('send update-failed') },
+  });
+  expect(decodeNode(after(open, ['update-failed', 'retry-requested', 'taken-over'])).marks).toMatchObject({ cordoned: true, ready: false });
+});
+
+it.each([
+  ['drain-given-up', []],
+  ['deadline-passed', ['drained']],
+] as const)('%s shortens a message that would not fit on the node', (event, earlier) => {
+  const node = after(bare, ['template-changed', 'slot-granted', ...earlier]);
+  const next = transitionNode(node, event, { now: at(9), message: 'x'.repeat(300_000) });
+  expect(next.ok && JSON.stringify(next.patches).length).toBeLessThan(10_000);
+});
+
 describe('lint', () => {
   const updated = { metadata: { annotations: { [marks.lastUpdate]: `v2@${at(0)}` } } };
   const cordon = (owner?: string) => ({ metadata: { annotations: { [marks.cordonOwner]: owner ?? null } }, spec: { unschedulable: true } });

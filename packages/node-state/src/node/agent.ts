@@ -50,7 +50,7 @@ export type Outcome =
   | { readonly result: 'failed'; readonly attempt: Attempt; readonly message: string };
 
 /** Maximum length of a failure message. All annotations of a node share 256 KiB. */
-const messageLimit = 4096;
+export const messageLimit = 4096;
 
 /**
  * Merge patch that reports the end of a run: the result, its message and the end time.

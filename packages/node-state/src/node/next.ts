@@ -43,6 +43,12 @@ interface Context extends Pick<EncodeContext, 'vocabulary' | 'owner' | 'now' | '
 /** The rows of Gardener's own programs describe what they write. Of the other rows, phase and event select at most one. */
 const isOurs = ({ by }: Transition): boolean => by === 'orchestrator' || by === 'agent' || by === 'user';
 
+/** The events that need a cordon. */
+const helpWithoutCordon: Readonly<Partial<Record<NodeEvent, string>>> = {
+  drained: 'send taken-over, which cordons it, and drain it again',
+  'attempt-started': 'send update-failed; after retry-requested it is drained again',
+};
+
 export function transitionNode(node: Node, event: NodeEvent, context: Context): NodeTransition {
   const { phase: from, marks: found } = decodeNode(node);
   const rows = possibleTransitions(from).filter(isOurs);
@@ -53,8 +59,8 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   });
   const row = rows.find(({ on }) => on === event);
   if (row === undefined) return refuse('EVENT_NOT_ALLOWED', `is ${from}, where ${event} cannot happen`, `use one of ${allowed.join(', ')}`);
-  if (event === 'drained' && !found.cordoned)
-    return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', 'send taken-over, which cordons it, and drain it again');
+  const withoutCordon = found.cordoned ? undefined : helpWithoutCordon[event];
+  if (withoutCordon !== undefined) return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
 
   const patches = row.by === 'agent' ? [agentPatch(node, found, event, context)] : markPatches(node, found, row, context);
   const next = patches.reduce(applied, node);

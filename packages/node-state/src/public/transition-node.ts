@@ -1,5 +1,6 @@
 // The exported form of `transitionNode`: it checks the caller's arguments, and says for each event who sends it and when.
 import { marks, nearestName, nearMisses, type Node, requireOptions, requireTimestamp, toPlain } from '@gardener-inplace/api';
+import { messageLimit } from '../node/agent.js';
 import type { EncodeContext } from '../node/encode.js';
 import { labelsOf, longestTarget } from '../node/marks.js';
 import { transitionNode as nextOf, type NodeTransition } from '../node/next.js';
@@ -15,11 +16,11 @@ export interface TransitionNodeOptions {
    * the target that the node already has. Limit: 200 characters.
    */
   readonly target?: string | undefined;
-  /** Why the update failed, or why the drain was given up. Default: a general sentence. */
+  /** Why the update failed, or why the drain was given up. It is cut after 4,096 characters. Default: a general sentence. */
   readonly message?: string | undefined;
   /** How ready marks and results are written. Default: `gep` if the node has such a label of GEP-0031, otherwise `shipped`. */
   readonly vocabulary?: 'gep' | 'shipped' | undefined;
-  /** Name that is recorded with the cordon. A cordon of another owner is never removed. Default: `gardener-inplace`. */
+  /** Name that is recorded with the cordon. A cordon of another owner is never removed. Default: `gardener-inplace`. Limit: 200 characters. */
   readonly owner?: string | undefined;
 }
 
@@ -96,15 +97,17 @@ export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, option
 export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): NodeTransition {
   requireOptions('transitionNode', options, event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now']);
   const found = readableNode(node);
-  if (!found.metadata?.name) throw new TypeError('transitionNode: the first argument must be a Node with a name');
+  const kind = (node as { readonly kind?: unknown } | undefined)?.kind ?? 'Node';
+  if (!found.metadata?.name || kind !== 'Node') throw new TypeError('transitionNode: the first argument must be a Node with a name');
   const [mistake] = mistakesIn(event, options);
   if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
-  const { now: _, ...given } = toPlain<Partial<EncodeContext>>(options);
+  const { now: _, message, ...given } = toPlain<Partial<EncodeContext>>(options);
   const gepLabels = [marks.readyForUpdate, marks.readyToUpdate, marks.updateSuccessful, marks.updateFailed];
   return nextOf(found, event, {
     vocabulary: gepLabels.some((label) => label in labelsOf(found)) ? 'gep' : 'shipped',
     owner: 'gardener-inplace',
     ...given,
+    ...(message !== undefined && { message: message.slice(0, messageLimit) }),
     now: requireTimestamp(options.now, 'transitionNode: now'),
   });
 }
@@ -120,8 +123,8 @@ function* mistakesIn(event: string, options: TransitionNodeOptions): Generator<s
     const value: unknown = options[name];
     if (value !== undefined && (typeof value !== 'string' || (value === '' && name !== 'message')))
       yield `${name} must be a ${name === 'message' ? '' : 'non-empty '}string`;
+    else if (name !== 'message' && typeof value === 'string' && value.length > longestTarget)
+      yield `${name} must have at most ${longestTarget} characters`;
   }
-  if (typeof options.target === 'string' && options.target.length > longestTarget)
-    yield `target must have at most ${longestTarget} characters`;
   if (![undefined, 'gep', 'shipped'].includes(options.vocabulary)) yield 'vocabulary must be gep or shipped';
 }
