@@ -1,7 +1,15 @@
 // Replicas of `runNodeRollout` with updates that take a quarter of an hour, amid outages, crashes and wrong clocks. Time is virtual.
 import { type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import { type Check, type Clock, createKubeClient, createMetrics, type Occurrence, sleep } from '@gardener-inplace/kube-runtime';
+import {
+  type Check,
+  type Clock,
+  createKubeClient,
+  createMetrics,
+  type KubeClient,
+  type Occurrence,
+  sleep,
+} from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
 import type { NodesPlan } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
@@ -22,6 +30,9 @@ interface Replica extends Partial<NodeRolloutOptions> {
   readonly minutesAhead?: number;
   readonly flashMinutes?: number;
   readonly ignoresSignal?: boolean;
+  readonly onFlash?: () => void;
+  /** The answer to the patch that begins an attempt comes only when this aborts. */
+  readonly holdsAttemptUntil?: AbortSignal;
 }
 
 let time: ReturnType<typeof createVirtualTime>;
@@ -36,6 +47,8 @@ const summary = (): string[] => flashes.map(({ replica, target, end }) => `${rep
 const minutesBetweenFlashes = (): number => Math.floor((flashes[1]!.begun - flashes[0]!.begun) / minute);
 const cutOff = (userAgent?: string) =>
   cluster.faults.add({ match: { ...(userAgent && { userAgent }) }, effect: { type: 'error', code: 503 } });
+const refuseWrites = (userAgent: string) =>
+  cluster.faults.add({ match: { userAgent, verb: 'patch' }, effect: { type: 'error', code: 503 } });
 
 beforeEach(async () => {
   time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
@@ -66,7 +79,18 @@ async function until(condition: () => unknown, minutes = 90): Promise<void> {
 
 const pass = (minutes: number): Promise<void> => until(() => false, minutes);
 
-async function start(name: string, { minutesAhead = 0, flashMinutes = 15, ignoresSignal = false, ...more }: Replica = {}) {
+function withLateAttempt(client: KubeClient, answered: AbortSignal | undefined): KubeClient {
+  if (answered === undefined) return client;
+  const patch: KubeClient['patch'] = async (resource, ...rest) => {
+    const stored = await client.patch(resource, ...rest);
+    if (resource === resources.nodes && phase() === 'Updating') await sleep(time.clock, 60 * minute, answered);
+    return stored as never;
+  };
+  return { ...client, patch };
+}
+
+async function start(name: string, replica: Replica = {}) {
+  const { minutesAhead = 0, flashMinutes = 15, ignoresSignal = false, onFlash, holdsAttemptUntil, ...more } = replica;
   const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: name });
   const clock: Clock = { ...time.clock, now: () => time.clock.now() + minutesAhead * minute };
   const stopping = new AbortController();
@@ -81,13 +105,14 @@ async function start(name: string, { minutesAhead = 0, flashMinutes = 15, ignore
     if (nameOf(found) !== 'a') return;
     const flash: Flash = { replica: name, target, begun: time.clock.now() };
     flashes.push(flash);
+    onFlash?.();
     await sleep(clock, flashMinutes * minute, ignoresSignal ? stopping.signal : signal);
     flash.end = signal.aborted && !ignoresSignal ? 'aborted' : 'finished';
     if (flash.end === 'aborted') throw signal.reason;
   }
 
   const options: NodeRolloutOptions = {
-    client: time.observe(connection),
+    client: withLateAttempt(time.observe(connection), holdsAttemptUntil),
     clock,
     labels: { pool: 'metal' },
     lease: { namespace: 'kube-system', name: 'metal' },
@@ -145,6 +170,22 @@ describe('an outage of the API server', () => {
     expect([summary(), other.plan?.isComplete]).toEqual([['one v2 finished'], true]);
   });
 
+  it('that refuses only writes does not count as silence either', async () => {
+    const policy = { updateTimeout: '4m' };
+    await start('one', { policy, flashMinutes: 3 });
+    await flashing();
+    const other = await start('two', { policy });
+    await pass(1);
+    const endForOne = refuseWrites('one');
+    const endForTwo = refuseWrites('two');
+    await pass(8);
+    endForTwo();
+    await pass(1);
+    endForOne();
+    await until(() => other.plan?.isComplete);
+    expect([summary(), other.plan?.isComplete]).toEqual([['one v2 finished'], true]);
+  });
+
   it('that hides the answer to the first patch of an attempt costs no wait', async () => {
     cluster.onWrite(() => {
       if (phase() !== 'Ready') return;
@@ -191,6 +232,32 @@ describe('another replica', () => {
     expect(other.warnings).toEqual(['node/a: the process that updates it is silent; the update is repeated after 20m0s of silence']);
   });
 
+  it('that gets a 404 from a proxy goes on waiting for a node that has registered again', async () => {
+    await start('one');
+    await flashing();
+    await start('two');
+    const { metadata, status } = node();
+    cluster.store.remove(resources.nodes, { name: 'a' });
+    cluster.store.put(resources.nodes, { metadata: { name: 'a', labels: { pool: metadata!.labels!['pool']! } }, status });
+    await until(() => phase() === 'Ready');
+    await pass(1);
+    const match = { userAgent: 'two', resource: 'leases', name: 'metal-updates' };
+    cluster.faults.add({ match, times: 1, effect: { type: 'error', code: 404 } });
+    await pass(5);
+    expect(summary()).toEqual(['one v2 undefined']);
+  });
+
+  it('keeps the node that it took over while the answer to the first was on its way', async () => {
+    const answer = new AbortController();
+    const first = await start('one', { policy: { updateTimeout: '2m' }, flashMinutes: 1, holdsAttemptUntil: answer.signal });
+    await until(() => phase() === 'Updating');
+    await start('two', { policy: { updateTimeout: '2m' }, flashMinutes: 1 });
+    await flashing();
+    answer.abort();
+    await until(() => first.plan?.isComplete);
+    expect([summary(), first.plan?.isComplete]).toEqual([['two v2 finished'], true]);
+  });
+
   it('repeats the update of one that has stopped at once', async () => {
     const first = await start('one');
     await flashing();
@@ -212,6 +279,32 @@ describe('another replica', () => {
     await until(() => other.plan?.isComplete);
     expect(other.plan?.isComplete).toBe(true);
   });
+});
+
+it.each([
+  [2, 'Idle', undefined],
+  [3, 'Failed', 'its process died 3 times during the update'],
+])('after %i processes have died in the same update, the node ends %s', async (deaths, expected, failureMessage) => {
+  const policy = { updateTimeout: '2m' };
+  for (let death = 1; death <= deaths; death += 1) {
+    const replica = await start(`dies-${death}`, { policy, flashMinutes: 1, onFlash: () => replica.kill() });
+    await until(() => flashes.length === death);
+  }
+  const last = await start('last', { policy, flashMinutes: 1 });
+  await until(() => last.plan?.isComplete || last.plan?.poolStatus.needsPerson);
+  expect([flashes.length, phase(), decodeNode(node()).marks.failureMessage]).toEqual([3, expected, failureMessage]);
+});
+
+it.each([
+  [1, 'Idle', ['one v2 finished']],
+  [3, 'Failed', []],
+])('if the Lease for updates is refused for %i minutes, with a timeout of two, the node ends %s', async (minutes, expected, calls) => {
+  const end = cluster.faults.add({ match: { resource: 'leases', name: 'metal-updates' }, effect: { type: 'error', code: 403 } });
+  await start('one', { policy: { updateTimeout: '2m' }, flashMinutes: 0 });
+  await pass(minutes);
+  end();
+  await pass(1);
+  expect([phase(), summary()]).toEqual([expected, calls]);
 });
 
 it('an update that outlasts its timeout fails the node while it runs, and its late success counts', async () => {
@@ -239,9 +332,12 @@ it('a new target fails too while the call for the last one hangs, and a warning 
 
 it('an error of the rollout is thrown once the running update has ended and is recorded', async () => {
   let target = 'v2';
-  const replica = await start('one', { target: () => target, flashMinutes: 3 });
+  let live: Check | undefined;
+  const replica = await start('one', { target: () => target, onWatching: (checks) => (live = checks.live) });
   await flashing();
   target = '';
+  await pass(14);
+  expect(live!()).toBeUndefined();
   await until(() => replica.error);
   expect([summary(), phase(), String(replica.error)]).toEqual([
     ['one v2 finished'],
@@ -276,39 +372,62 @@ describe('replicas with different targets', () => {
     expect([phase(), reached()]).toEqual(['Idle', flashes.at(-1)?.target]);
   });
 
-  it('go back to the older one when the newer one is gone', async () => {
-    const older = await start('old', { flashMinutes: 0 });
+  /** The newer replica has updated the node, and the older one has stood by for a while. */
+  async function settled(more: Replica = {}) {
+    const older = await start('old', { flashMinutes: 0, ...more });
     await until(() => older.plan?.isComplete);
-    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
+    const newer = await start('new', { target: 'v3', flashMinutes: 0, ...more });
     await until(() => newer.plan?.isComplete);
     await pass(1);
-    newer.kill();
-    await until(() => reached() === 'v2', 6);
+    return { older, newer };
+  }
+
+  it.each([
+    ['has stopped', 'stop', 6],
+    ['has been silent for a whole timeout', 'kill', 25],
+  ] as const)('go back to the older one when the newer one %s', async (_, end, minutes) => {
+    const { newer } = await settled();
+    void newer[end]();
+    await until(() => reached() === 'v2', minutes);
     expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'old v2 finished']);
   });
 
-  it('return to the newer one when it was only cut off', async () => {
-    const older = await start('old', { flashMinutes: 0 });
-    await until(() => older.plan?.isComplete);
-    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
-    await until(() => newer.plan?.isComplete);
+  it('stay with the newer one while it is cut off for less than the timeout', async () => {
+    await settled();
     const end = cutOff('new');
-    await until(() => reached() === 'v2', 6);
+    await pass(9);
     end();
-    await pass(15);
-    expect(flashes.map(({ target }) => target)).toEqual(['v2', 'v3', 'v2', 'v3']);
+    await pass(5);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished']);
+  });
+
+  it('stay with the newer one when the older one restarts, until the newer one stops', async () => {
+    const { older, newer } = await settled();
+    older.kill();
+    const again = await start('again', { flashMinutes: 0 });
+    await pass(6);
+    expect([reached(), again.warnings]).toEqual(['v3', [expect.stringContaining('this one stands by')]]);
+    void newer.stop();
+    await until(() => again.plan?.isComplete, 6);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'again v2 finished']);
+  });
+
+  it('do not delay a rollback after both have stopped', async () => {
+    const { older, newer } = await settled();
+    void Promise.all([older.stop(), newer.stop()]);
+    await pass(0.5);
+    const again = await start('again', { flashMinutes: 0 });
+    await until(() => again.plan?.isComplete, 0.5);
+    expect([reached(), again.warnings]).toEqual(['v2', []]);
   });
 
   it('stay with the newer one if its answer comes while the older one takes over', async () => {
-    const older = await start('old', { flashMinutes: 0 });
-    await until(() => older.plan?.isComplete);
-    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
-    await until(() => newer.plan?.isComplete);
+    const { older, newer } = await settled({ policy: { updateTimeout: '2m' } });
     const targets = new Set<string | undefined>();
     cluster.onWrite(() => void targets.add(noted('nodes-target')));
     const endForNewer = cutOff('new');
     await until(() => noted('nodes-rival-target'));
-    const endForOlder = cluster.faults.add({ match: { userAgent: 'old', verb: 'patch' }, effect: { type: 'error', code: 503 } });
+    const endForOlder = refuseWrites('old');
     await until(() => older.warnings.some((text) => text.includes('no longer answers')));
     endForNewer();
     await until(() => noted('nodes-rival-target') === undefined);

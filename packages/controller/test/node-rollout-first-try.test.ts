@@ -1,4 +1,5 @@
 // What a person sees who calls `runNodeRollout` for the first time.
+import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { type Node, resources } from '@gardener-inplace/api';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
@@ -62,12 +63,22 @@ describe('warnings', () => {
     expect([printed, warnings.length]).toEqual([[], 2]);
   });
 
-  it('an error of onWarning is thrown once the failure is on the node', async () => {
-    const onWarning = (): never => {
-      throw new Error('the log is full');
-    };
+  const full = (): never => {
+    throw new Error('the log is full');
+  };
+
+  it.each([
+    ['an error', full],
+    ['a rejection', () => Promise.resolve().then(full)],
+  ])('%s of onWarning is thrown once the failure is on the node', async (_, onWarning) => {
     await expect(runNodeRollout(optionsWith({ update: refused, onWarning }))).rejects.toThrow('the log is full');
     expect(decodeNode(node()).phase).toBe('Failed');
+  });
+
+  it('an update that is aborted at its timeout keeps its own error', async () => {
+    const update = (_: Node, __: string, signal: AbortSignal) => once(signal, 'abort').then(refused);
+    await runNodeRollout(optionsWith({ update, policy: { updateTimeout: '1s' } }));
+    expect(printed.join()).toContain('failed: the update did not finish in time: fetch failed: connect ECONNREFUSED');
   });
 
   it('an empty pool names its labels, and is rolled out once a node has them', async () => {
@@ -121,6 +132,7 @@ describe('options', () => {
     [{ dryRun: 'server' }, 'there is no "dryRun"'],
     [{ dry_run: true }, 'there is no "dry_run"'],
     [{ signal: new AbortController().signal }, 'pass it as the second argument'],
+    [{ onWarning: { log: true } }, '"onWarning" must be a function'],
     [{ policy: { gates: [] } }, 'policy.gates is not a known key'],
     [{ policy: { dryRun: true } }, 'policy.dryRun is not a known key'],
   ])('%j is refused before any write', async (more, message) => {
@@ -130,6 +142,10 @@ describe('options', () => {
     await expect(running).rejects.toThrow(TypeError);
     await expect(running).rejects.toThrow(message);
     expect(writes).toBe(0);
+  });
+
+  it('an isFinal that returns a promise is refused, and does not pass for the end', async () => {
+    await expect(runNodeRollout(optionsWith({ isFinal: () => Promise.resolve(false) }))).rejects.toThrow('"isFinal" must not be async');
   });
 
   it('an AbortController in place of its signal is refused', async () => {

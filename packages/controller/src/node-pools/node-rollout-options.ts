@@ -73,6 +73,8 @@ const optionNames = Object.keys({
   onAnswer: true,
 } satisfies Record<keyof NodeRolloutOptions, true>);
 
+const callbackNames = ['isUpdated', 'setAside', 'isFinal', 'onApplied', 'onWarning', 'onWatching', 'onAnswer'] as const;
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /** @throws TypeError for the first mistake. */
@@ -89,6 +91,8 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
   refuseCommands('runNodeRollout', options.policy ?? {});
   refuseTypos('runNodeRollout', options.policy ?? {});
   if (update !== undefined && typeof update !== 'function') throw new TypeError('runNodeRollout: "update" must be a function.');
+  const wrong = callbackNames.find((name) => options[name] && typeof options[name] !== 'function');
+  if (wrong !== undefined) throw new TypeError(`runNodeRollout: "${wrong}" must be a function.`);
   if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal))
     throw new TypeError('runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.');
 }

@@ -10,7 +10,7 @@ import { isOver } from '../loop/events.js';
 import type { NodePoolKind } from './driver.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { hasLabels } from './reader.js';
-import { createRivalTargets, rivalAnnotation, type RivalTargets, targetAnnotation } from './rival-targets.js';
+import { answeredAnnotation, createRivalTargets, rivalAnnotation, type RivalTargets, targetAnnotation } from './rival-targets.js';
 import { runNodePool } from './run.js';
 import { startUpdates, type Update } from './updates.js';
 import { describeError, warnOnStandardError } from './warnings.js';
@@ -18,6 +18,7 @@ import { describeError, warnOnStandardError } from './warnings.js';
 const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
 /** While a rollout runs, the nodes that are not back are stored beside the record. */
 const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
+const resignMilliseconds = 5000;
 
 /**
  * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, calls `update` or waits for their agents, and
@@ -34,14 +35,18 @@ const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
 export function runNodeRollout<N = unknown>(options: NodeRolloutOptions<N>, signal?: AbortSignal): Promise<NodesPlan | undefined>;
 export async function runNodeRollout(options: NodeRolloutOptions, signal?: AbortSignal): Promise<NodesPlan | undefined> {
   requireValidOptions(options, signal);
-  const { client, lease, clock = systemClock, recorder, metrics, onWatching, onAnswer, isFinal, update } = options;
-  const onWarning = options.onWarning ?? warnOnStandardError(lease.name, clock);
-  const stop = signal ?? new AbortController().signal;
-  const rivals = createRivalTargets(clock, onWarning);
-  const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
-  const { isStandingBy } = rivals;
-  // An update warns outside the loop, where an error of the callback would end the process.
+  const { client, lease, clock = systemClock, recorder, metrics, update } = options;
+  // An error outside the loop would end the process, and its running updates with it.
   const broken = new AbortController();
+  const onWatching = catchingRejections(options.onWatching, broken);
+  const onAnswer = catchingRejections(options.onAnswer, broken);
+  const tellApplied = catchingRejections(options.onApplied, broken);
+  const onWarning = catchingRejections(options.onWarning, broken) ?? warnOnStandardError(lease.name, clock);
+  const isFinal = options.isFinal && refusingPromises(options.isFinal);
+  const stop = signal ?? new AbortController().signal;
+  const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
+  const rivals = createRivalTargets(clock, timeoutMilliseconds, onWarning);
+  const { isStandingBy } = rivals;
   function warnOfUpdate(text: string): void {
     try {
       onWarning(text);
@@ -61,12 +66,12 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
     if (alarm !== undefined && subject !== lastAlarm) onWarning(alarm.detail);
     lastAlarm = subject;
-    options.onApplied?.(plan, snapshot);
+    tellApplied?.(plan, snapshot);
   };
   const isBusy = updates?.isBusy;
   const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied, isBusy };
   try {
-    const plan = await runNodePool(labelledPool(options, rivals), shared, updates ? AbortSignal.any([stop, broken.signal]) : stop);
+    const plan = await runNodePool(labelledPool(options, rivals), shared, AbortSignal.any([stop, broken.signal]));
     broken.signal.throwIfAborted();
     return plan;
   } catch (error) {
@@ -74,7 +79,28 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     throw error;
   } finally {
     await updates?.close();
+    if (rivals.hasRival()) await resign(options);
   }
+}
+
+/** Nothing waits for an async callback, but its rejection ends the rollout as an error does. */
+function catchingRejections<A extends unknown[]>(callback: ((...args: A) => unknown) | undefined, broken: AbortController) {
+  if (!callback) return undefined;
+  return (...args: A): void => void Promise.resolve(callback(...args)).catch((error: unknown) => broken.abort(error));
+}
+
+/** A promise is truthy, so the first plan would pass for the last. */
+const refusingPromises = (isFinal: (plan: NodesPlan) => unknown) => (plan: NodesPlan) => {
+  const answer = isFinal(plan);
+  if (answer instanceof Promise) throw new TypeError('runNodeRollout: "isFinal" must not be async.');
+  return Boolean(answer);
+};
+
+/** Tells the replicas that stand by that this one has stopped. If that fails, they only wait longer. */
+async function resign({ client, lease: { namespace, name } }: NodeRolloutOptions): Promise<void> {
+  const body = { metadata: { annotations: { [answeredAnnotation]: null } } };
+  const signal = AbortSignal.timeout(resignMilliseconds);
+  await client.patch(resources.leases, { namespace, name }, { type: 'merge', body }, { signal }).catch(() => undefined);
 }
 
 function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePoolKind<NodesPlan, NodesSnapshot> {

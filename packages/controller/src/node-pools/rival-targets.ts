@@ -1,6 +1,6 @@
 // While their Deployment rolls, replicas disagree about the target. The target that was set last wins: each replica writes its own to the
 // Lease once, and stands by if another replica replaces it. From time to time it then writes a question to the Lease, which the replica in
-// charge removes. If the question stays for a minute, that replica is taken to be gone.
+// charge removes. If the question stays for too long, that replica is taken to be gone.
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
@@ -8,9 +8,11 @@ import { measureSilence } from './silence.js';
 export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 /** The question of a replica that stands by. Its value is that replica's target. */
 export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
-
-/** The target of a replica that did not answer. If that replica had only lost its connection, it takes the pool back. */
-const displacedAnnotation = 'inplace.gardener.cloud/nodes-displaced-target';
+/**
+ * The target of the last question that was answered. A process that starts with it is a replaced replica that has restarted, so it stands
+ * by. The replica in charge removes it when it stops.
+ */
+export const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
 
 /** The replica in charge reads the Lease every 10 seconds. */
 const answerMilliseconds = 60_000;
@@ -25,10 +27,12 @@ interface Standby {
   isUnanswered: boolean;
 }
 
-export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (text: string) => void) {
+/** @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent */
+export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilliseconds: number, onWarning: (text: string) => void) {
   /** This replica's target, once the Lease has held it. */
   let stated: string | undefined;
   let standby: Standby | undefined;
+  let hasRival = false;
 
   function beginStandby(stored: string, own: string): Standby {
     onWarning(`another replica has changed the target from ${own} to ${stored}; this one stands by for as long as the other runs`);
@@ -43,6 +47,9 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
   return {
     isStandingBy: (): boolean => standby !== undefined && !standby.isUnanswered,
 
+    /** Whether this replica is in charge while another stands by. */
+    hasRival: (): boolean => hasRival,
+
     /** Notes that this replica has written its target. */
     stored: (own: string): void => void (stated = own),
 
@@ -56,11 +63,11 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
     /** What the replica in charge has to change in the Lease's annotations. Null removes one. */
     annotationsFor(lease: KubeObject | undefined, own: string): Readonly<Record<string, string | null>> {
       const { annotations = {} } = lease?.metadata ?? {};
-      const isReplacing = annotations[targetAnnotation] !== own;
-      const displaced = standby?.isUnanswered ? annotations[targetAnnotation] : undefined;
+      const question = annotations[rivalAnnotation];
+      const answered = annotations[targetAnnotation] === own ? (question ?? annotations[answeredAnnotation]) : undefined;
       return {
-        ...(annotations[rivalAnnotation] !== undefined && { [rivalAnnotation]: null }),
-        ...(isReplacing && annotations[displacedAnnotation] !== displaced && { [displacedAnnotation]: displaced ?? null }),
+        ...(question !== undefined && { [rivalAnnotation]: null }),
+        ...(answered !== annotations[answeredAnnotation] && { [answeredAnnotation]: answered ?? null }),
       };
     },
 
@@ -69,14 +76,19 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, onWarning: (
       const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
       const stored = annotations[targetAnnotation];
       if (stored === own) stated = own;
-      const mayReplace = stated !== own || annotations[displacedAnnotation] === own;
+      const answered = annotations[answeredAnnotation];
+      const hasAsked = annotations[rivalAnnotation] !== undefined;
+      hasRival = stored === own && (hasAsked || answered !== undefined);
+      if (answered === own) stated ??= own;
+      const mayReplace = stated !== own;
       if (stored === undefined || stored === own || mayReplace) {
         standby = undefined;
         return 'plan';
       }
       standby ??= beginStandby(stored, own);
-      const hasAsked = annotations[rivalAnnotation] !== undefined;
-      const isUnanswered = hasAsked && standby.silenceOf(resourceVersion) >= answerMilliseconds;
+      // One that has answered, and has not said that it stopped, may only be cut off. Its nodes must not be updated twice for that.
+      const limit = Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);
+      const isUnanswered = hasAsked && standby.silenceOf(resourceVersion) >= limit;
       if (isUnanswered && !standby.isUnanswered)
         onWarning(`the replica with the target ${stored} no longer answers; this one goes on with ${own}`);
       standby.isUnanswered = isUnanswered;

@@ -167,6 +167,8 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     if (!signal.aborted) await loop.run(driver, stopping.signal, stopping.signal);
   } finally {
     signal.removeEventListener('abort', stop);
+    // The caller may now wait for its updates, and must not be restarted for that.
+    lastPass = undefined;
   }
   if (end !== undefined && 'error' in end) throw end.error;
   return end?.plan;

@@ -2,8 +2,7 @@
 // keeps a note in a Lease, under the node's name.
 import { createHash } from 'node:crypto';
 import { isRecord, resources } from '@gardener-inplace/api';
-import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
-import { find } from '../loop/live-nodes.js';
+import { type Clock, isKubeError, type KubeClient, type KubeObject, sleep } from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
 /** The outcome of an update whose Node was gone. */
@@ -25,6 +24,8 @@ type Note = {
   readonly runningAt?: number;
   /** Milliseconds after which its process aborts it. */
   readonly timeout?: number;
+  /** How many processes have died in this update before. */
+  readonly deaths?: number;
   /** It has ended without a result on the Node. The value is the start of its attempt. */
   readonly stopped?: string;
   readonly carried?: Carried;
@@ -39,6 +40,8 @@ interface Finding {
   readonly carried: Carried | undefined;
   /** The note is about the attempt that the Node shows. */
   readonly isSameAttempt: boolean;
+  /** How many processes have died in the update that the Node shows as running, if it is free. */
+  readonly deaths: number;
 }
 
 const renewalMilliseconds = 4000;
@@ -55,7 +58,8 @@ function parse(text: string | undefined): Note {
   try {
     const found: unknown = JSON.parse(text ?? 'null');
     if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried'])))) return found;
-    return { runningAt: 0, timeout: isRecord(found) && typeof found['timeout'] === 'number' ? found['timeout'] : 0 };
+    const numberAt = (key: string): number => (isRecord(found) && typeof found[key] === 'number' ? found[key] : 0);
+    return { runningAt: 0, timeout: numberAt('timeout'), deaths: numberAt('deaths') };
   } catch {
     return { runningAt: 0 };
   }
@@ -66,11 +70,14 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
   /** What is still to write, by node name. Running calls stay. */
   const notes = new Map<string, Note>();
   let changed = new AbortController();
-  let hasWritten = false;
+  let lastWrite = -Infinity;
 
   async function write(entries: readonly (readonly [string, Note])[]): Promise<void> {
     const textOf = (note: Note) => note && JSON.stringify(isRunning(note) ? { ...note, runningAt: clock.now() } : note);
-    const body = { metadata: { annotations: Object.fromEntries(entries.map(([node, note]) => [keyOf(node), textOf(note)])) } };
+    const annotations = Object.fromEntries(entries.map(([node, note]) => [keyOf(node), textOf(note)]));
+    // A patch that changes nothing succeeds even if the server's store is full.
+    const renewTime = new Date(clock.now()).toISOString().replace('Z', '000Z');
+    const body = { metadata: { annotations }, spec: { renewTime } };
     const options = { signal: AbortSignal.timeout(requestMilliseconds) };
     const send = () => client.patch(resources.leases, lease, { type: 'merge', body }, options);
     await send().catch((error: unknown) =>
@@ -78,15 +85,31 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
         ? client.create(resources.leases, { metadata: lease }, options).then(send)
         : Promise.reject(error as Error),
     );
-    hasWritten = true;
+    lastWrite = clock.monotonic();
+  }
+
+  /** A 404 may come from a proxy, so it never passes for an empty Lease. If the Lease is really gone, `prove` creates it again. */
+  async function read(signal: AbortSignal): Promise<KubeObject> {
+    try {
+      return await client.get(resources.leases, lease, { signal });
+    } catch (error) {
+      lastWrite = -Infinity;
+      throw error;
+    }
   }
 
   return {
     /** Rejects until one write has succeeded. A process that cannot renew its notes must begin nothing: others would repeat it. */
-    prove: (): Promise<void> => (hasWritten ? Promise.resolve() : write([])),
+    prove: (): Promise<void> => (lastWrite === -Infinity ? write([]) : Promise.resolve()),
     note(node: string, note: Note): void {
       notes.set(node, note);
       changed.abort();
+    },
+    /** Writes the note of a call that is about to begin, and renews it from then on. */
+    async announce(node: string, call: Pick<NonNullable<Note>, 'timeout' | 'deaths'>): Promise<void> {
+      const note = { runningAt: clock.now(), ...call };
+      await write([[node, note]]);
+      notes.set(node, note);
     },
 
     /** Writes until the signal aborts, and once more. */
@@ -113,16 +136,20 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
     watch(node: string, timeoutMilliseconds: number, signal: AbortSignal) {
       const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
       const silenceOf = measureSilence(clock, ownLimit);
+      let silence = 0;
       return async (started: string | undefined): Promise<Finding> => {
+        // A server may answer reads and refuse writes, so silence counts only while this process can write.
+        if (silence >= 2 * renewalMilliseconds && clock.monotonic() - lastWrite >= renewalMilliseconds) await write([]);
         const unwritten = notes.get(node);
-        const text = (await find(client, resources.leases, lease, signal))?.metadata?.annotations?.[keyOf(node)];
+        const text = (await read(signal)).metadata?.annotations?.[keyOf(node)];
         const note = unwritten === undefined ? parse(text) : unwritten;
         const isSameAttempt = started !== undefined && note?.stopped === started;
         const isOver = started === undefined ? !isRunning(note) : isSameAttempt;
-        const silence = silenceOf(`${started} ${text}`);
+        silence = silenceOf(`${started} ${text}`);
         const limit = Math.max(ownLimit, note?.timeout ?? 0);
         const silenceLimit = !isOver && silence >= shortestSilenceMilliseconds ? limit : undefined;
-        return { isFree: isOver || silence >= limit, silenceLimit, carried: note?.carried, isSameAttempt };
+        const deaths = isOver || started === undefined ? 0 : (note?.deaths ?? 0) + 1;
+        return { isFree: isOver || silence >= limit, silenceLimit, carried: note?.carried, isSameAttempt, deaths };
       };
     },
   };

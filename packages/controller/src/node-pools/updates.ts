@@ -1,5 +1,5 @@
 // Plays the agent for the option `update` of `runNodeRollout`. Whatever it decides on is read from the server, never from a cache.
-// A second call can ruin a machine and waiting cannot, so nothing that the API server or another replica does ends a call or repeats it.
+// A second call can ruin a machine and waiting cannot, so a call is repeated only after its process has stopped or fallen silent.
 import { randomInt } from 'node:crypto';
 import { formatDuration, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
@@ -11,6 +11,7 @@ import { claimId } from '@gardener-inplace/node-state/marks';
 import { find } from '../loop/live-nodes.js';
 import { mayPass } from './outage.js';
 import { type Carried, createSignsOfLife } from './signs-of-life.js';
+import { measureSilence } from './silence.js';
 import { describeError, summarizeError } from './warnings.js';
 
 export type Update = (node: Node, target: string, signal: AbortSignal) => unknown;
@@ -31,6 +32,8 @@ interface Run extends Order {
   readonly target: string;
   /** The outcome of an earlier call that could not be recorded. It takes the place of a new call. */
   readonly known: Carried | undefined;
+  /** How many processes have died in this update. */
+  readonly deaths: number;
 }
 
 const pollMilliseconds = 2000;
@@ -40,6 +43,9 @@ const reminderMilliseconds = 60_000;
 const lastRounds = 10;
 /** For how long the outcome of an update that deleted its Node is kept for the Node that registers next. */
 const carriedMilliseconds = 30 * 60_000;
+/** An update that kills its process must not be repeated for ever. */
+const mostDeaths = 3;
+const tooLate = 'the update did not finish in time';
 
 const hostOf = ({ status }: Node): string | undefined => (status?.nodeInfo as { readonly systemUUID?: string } | undefined)?.systemUUID;
 const durationText = (milliseconds: number): string => formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n);
@@ -58,6 +64,14 @@ function startOf(node: Node, now: number): string {
   const { claim, attempt } = decodeNode(node).marks;
   const time = Math.max(now, ...[claim?.since, attempt?.started].map((earlier) => Date.parse(earlier ?? '') + 1 || 0));
   return new Date(time).toISOString().replace('Z', `${String(randomInt(1_000_000)).padStart(6, '0')}Z`);
+}
+
+/** A new attempt on a node that is due. */
+function orderFor(node: Node, now: number): Omit<Run, 'known' | 'deaths'> {
+  const claim = decodeNode(node).marks.claim!;
+  const { target } = claim;
+  const attempt = { target, bootID: node.status?.nodeInfo?.bootID || 'unknown', started: startOf(node, now) };
+  return { node, target, claim: claimId(claim), vocabulary: readiness(node).vocabulary, attempt };
 }
 
 export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
@@ -91,32 +105,50 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
   /** Waits until no other call is at work on the node. Of several replicas, the one whose patch is stored makes the attempt. */
   async function begin(name: string): Promise<Run | undefined> {
     const look = life.watch(name, timeoutMilliseconds, stop);
-    /** The last attempt whose patch may have been stored, although no answer came. */
+    const timeWithoutLease = measureSilence(clock, timeoutMilliseconds);
+    /** The last attempt whose patch may have been stored, even if no answer came. */
     let sent: Run | undefined;
+    let isAnnounced = false;
     let hasWarned = false;
 
     async function tryOnce(): Promise<Run | 'wait' | undefined> {
-      await life.prove();
       const node = await read(name, stop);
       if (node === undefined || !isDue(node)) return undefined;
-      if (sent !== undefined && showsAttempt(node, sent)) return { ...sent, node };
-      if (isStandingBy()) return undefined;
+      const own = sent !== undefined && showsAttempt(node, sent) ? sent : undefined;
+      // Others count their wait from the note, and may have taken the node over before it was written.
+      if (isAnnounced) return own && { ...own, node };
+      if (own === undefined && isStandingBy()) return undefined;
+      const { phase } = decodeNode(node);
+      try {
+        await (own === undefined ? life.prove() : life.announce(name, { timeout: timeoutMilliseconds, deaths: own.deaths }));
+      } catch (error) {
+        const isUntouched = own !== undefined || phase === 'Ready';
+        if (timeWithoutLease(phase) < timeoutMilliseconds || !isUntouched) throw error;
+        return fail(node, `the update cannot begin: ${summarizeError(error)}`);
+      }
+      isAnnounced = own !== undefined;
+      return isAnnounced ? tryOnce() : attempt(node);
+    }
+
+    async function attempt(node: Node): Promise<Run | 'wait' | undefined> {
       const { phase, marks } = decodeNode(node);
       // Once the Node has changed, a patch that is still on its way conflicts.
       if (node.metadata?.resourceVersion !== sent?.node.metadata?.resourceVersion) sent = undefined;
-      const { isFree, silenceLimit, carried, isSameAttempt } = await look(phase === 'Updating' ? marks.attempt.started : undefined);
+      const { isFree, silenceLimit, carried, isSameAttempt, deaths } = await look(phase === 'Updating' ? marks.attempt.started : undefined);
       if (silenceLimit !== undefined && !hasWarned)
         onWarning(
           `node/${name}: the process that updates it is silent; the update is repeated after ${durationText(silenceLimit)} of silence`,
         );
       hasWarned = silenceLimit !== undefined;
       if (!isFree) return 'wait';
-      const { target } = marks.claim!;
-      const attempt = { target, bootID: node.status?.nodeInfo?.bootID || 'unknown', started: startOf(node, clock.now()) };
-      const isKnown = carried?.target === target && (isSameAttempt || isSuccessor(node, carried));
-      const { vocabulary } = readiness(node);
-      sent ??= { node, target, claim: claimId(marks.claim!), vocabulary, attempt, known: isKnown ? carried : undefined };
-      return { ...sent, node: await patch(name, attemptPatch(node, sent.attempt)) };
+      if (deaths >= mostDeaths) {
+        await fail(node, `its process died ${deaths} times during the update`);
+        return void life.note(name, null);
+      }
+      const isKnown = carried?.target === marks.claim!.target && (isSameAttempt || isSuccessor(node, carried));
+      sent ??= { ...orderFor(node, clock.now()), known: isKnown ? carried : undefined, deaths };
+      const stored = await patch(name, attemptPatch(node, sent.attempt));
+      return showsAttempt(stored, sent) ? tryOnce() : 'wait';
     }
 
     while (!isStopping()) {
@@ -126,8 +158,15 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal);
     }
     // If its patch was stored, other replicas need not wait for a call that was never made.
-    if (sent !== undefined && isStopping()) life.note(name, { stopped: sent.attempt.started, ...(sent.known && { carried: sent.known }) });
+    if (sent !== undefined && (isAnnounced || isStopping()))
+      life.note(name, { stopped: sent.attempt.started, ...(sent.known && { carried: sent.known }) });
     return undefined;
+  }
+
+  /** Fails a node without ending its attempt, so a late success still counts. */
+  async function fail(node: Node, message?: string): Promise<undefined> {
+    const next = transitionNode(node, 'deadline-passed', { now: new Date(clock.now()), vocabulary: readiness(node).vocabulary, message });
+    for (const { body } of next.ok ? next.patches : []) await patch(nameOf(node), body);
   }
 
   /** Whether the Node has registered in place of one that an update deleted. The server's time holds if this clock is ahead. */
@@ -137,12 +176,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     return host === hostOf(node) && (clock.now() < until || (isNew && registered < until));
   }
 
-  /** Fails the node while its call goes on. A late success still counts. */
   async function recordTimeout(run: Run): Promise<void> {
     const node = await read(nameOf(run.node));
-    if (node === undefined || !showsAttempt(node, run)) return;
-    const next = transitionNode(node, 'deadline-passed', { now: new Date(clock.now()), vocabulary: run.vocabulary });
-    for (const { body } of next.ok ? next.patches : []) await patch(nameOf(node), body);
+    if (node !== undefined && showsAttempt(node, run)) await fail(node);
   }
 
   /** Resolves to false if the Node that was updated is gone, or has lost its marks. */
@@ -160,6 +196,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
 
   /** Resolves to the message of the failure, if there is one, or to `stopped` if the rollout's signal has interrupted the call. */
   async function call(run: Run): Promise<{ readonly failure?: string | undefined } | 'stopped'> {
+    if (stop.aborted) return 'stopped';
     const name = nameOf(run.node);
     const overdue = new AbortController();
     let hasEnded = false;
@@ -168,7 +205,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     function onOverdue(): void {
       if (overdue.signal.aborted)
         onWarning(`node/${name}: the update to ${run.target} ignores its signal, and no other begins until it ends`);
-      overdue.abort(new Error('the update did not finish in time'));
+      overdue.abort(new Error(tooLate));
       const write = () => recordTimeout(run);
       recording = Promise.resolve(recording).then(() => persist(name, write, () => hasEnded));
       // A retry cannot begin while this call hangs, so it fails too.
@@ -179,9 +216,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       return {};
     } catch (error) {
       if (stop.aborted) return 'stopped';
-      const cause: unknown = overdue.signal.aborted ? overdue.signal.reason : error;
+      const cause = overdue.signal.aborted ? new Error(tooLate, { cause: error }) : error;
       onWarning(`node/${name}: the update to ${run.target} failed: ${describeError(cause)}`);
-      return { failure: summarizeError(cause) };
+      return { failure: overdue.signal.aborted ? tooLate : summarizeError(error) };
     } finally {
       hasEnded = true;
       deadline.cancel();
@@ -194,7 +231,6 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     if (run === undefined) return;
     const stopped = run.attempt.started;
     busy.add(name);
-    life.note(name, { runningAt: clock.now(), timeout: timeoutMilliseconds });
     const outcome = run.known ?? (await call(run));
     if (outcome === 'stopped') return life.note(name, { stopped });
     // A lost outcome would cause a second call, so keep trying through any outage.
