@@ -1,5 +1,8 @@
-// Runs the controller of docs/embed-node-state.md on a node whose pod is slow to leave. Every patch conflicts at its first try.
+// Runs the controller of docs/embed-node-state.md on a node whose pod is slow to leave. Every patch conflicts at its first try,
+// and the server is away for a moment after each installation.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { decodeNode, lint, transitionNode } from '@gardener-inplace/node-state';
 import { CoreV1Api, KubeConfig, PatchStrategy, PolicyV1Api, setHeaderOptions } from '@kubernetes/client-node';
 import { updateNode } from './update-node.js';
@@ -70,7 +73,26 @@ CoreV1Api.prototype.patchNode = amidConflicts(patchNode);
 CoreV1Api.prototype.patchNodeStatus = amidConflicts(patchNodeStatus);
 
 let installs = 0;
+let isAway = false;
+const nowhere = new KubeConfig();
+nowhere.loadFromClusterAndUser({ name: 'away', server: await closedAddress() }, { name: 'nobody' });
+const { readNode } = CoreV1Api.prototype;
+CoreV1Api.prototype.readNode = function (request) {
+  const api = isAway ? nowhere.makeApiClient(CoreV1Api) : this;
+  isAway = false;
+  return readNode.call(api, request);
+};
+
+async function closedAddress() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address();
+  await once(server.close(), 'close');
+  return `https://127.0.0.1:${port}`;
+}
+
 async function install() {
+  isAway = true;
   if ((installs += 1) === 1) throw new Error('no answer from the BMC');
 }
 
@@ -87,6 +109,8 @@ for (const { body } of transitionNode(failed, 'retry-requested', { now: new Date
     setHeaderOptions('Content-Type', PatchStrategy.StrategicMergePatch),
   );
 }
+await updateNode(name, 'v2', install);
+// It has the target now, so this does nothing.
 await updateNode(name, 'v2', install);
 
 const updated = await core.readNode({ name });
