@@ -119,10 +119,10 @@ export const conductorMutations: readonly Mutation[] = [
   {
     name: 'a conductor is done while an updated node is not ready',
     breaks: 'done',
-    file: 'rollout/core/observe/tracks.ts',
-    find: 'return isDown && ',
-    replace: 'return false && ',
-    shownBy: alone({}, 'outage', 'deletion'),
+    file: 'rollout/core/gates/starts.ts',
+    find: 'blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)',
+    replace: 'given.nodes.every(isDone) && [...verdicts.values()].every(({ code }) => code !== "NODE_LOST")',
+    shownBy: alone({ faults: 1 }, 'outage', 'deletion'),
   },
   {
     name: 'a conductor waits for a node that was set aside',
