@@ -10,7 +10,7 @@ import {
   type Occurrence,
   sleep,
 } from '@gardener-inplace/kube-runtime';
-import { decodeNode } from '@gardener-inplace/node-state';
+import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import type { NodesPlan } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
@@ -281,18 +281,46 @@ describe('another replica', () => {
   });
 });
 
+async function dieInUpdate(deaths: number, policy: Replica['policy']): Promise<void> {
+  for (let death = 1; death <= deaths; death += 1) {
+    const replica = await start(`dies-${death}`, { policy, flashMinutes: 1, onFlash: () => replica.kill() });
+    await until(() => flashes.length === death);
+  }
+}
+
 it.each([
   [2, 'Idle', undefined],
   [3, 'Failed', 'its process died 3 times during the update'],
 ])('after %i processes have died in the same update, the node ends %s', async (deaths, expected, failureMessage) => {
   const policy = { updateTimeout: '2m' };
-  for (let death = 1; death <= deaths; death += 1) {
-    const replica = await start(`dies-${death}`, { policy, flashMinutes: 1, onFlash: () => replica.kill() });
-    await until(() => flashes.length === death);
-  }
+  await dieInUpdate(deaths, policy);
   const last = await start('last', { policy, flashMinutes: 1 });
   await until(() => last.plan?.isComplete || last.plan?.poolStatus.needsPerson);
   expect([flashes.length, phase(), decodeNode(node()).marks.failureMessage]).toEqual([3, expected, failureMessage]);
+});
+
+it('a node that failed after three deaths is retried without a wait', async () => {
+  const policy = { updateTimeout: '10m' };
+  await dieInUpdate(3, policy);
+  const last = await start('last', { policy, flashMinutes: 1 });
+  await until(() => last.plan?.poolStatus.needsPerson);
+  const retry = transitionNode(node(), 'retry-requested', { now: new Date(time.clock.now()) });
+  if (retry.ok) cluster.store.put(resources.nodes, retry.node);
+  await until(() => last.plan?.isComplete, 5);
+  expect([summary().at(-1), phase()]).toEqual(['last v2 finished', 'Idle']);
+});
+
+it('a node that is uncordoned just after its attempt was recorded is updated without a wait', async () => {
+  const answer = new AbortController();
+  const replica = await start('one', { flashMinutes: 0, holdsAttemptUntil: answer.signal });
+  await until(() => phase() === 'Updating');
+  const end = cluster.faults.add({ match: { verb: 'patch', resource: 'nodes' }, effect: { type: 'error', code: 503 } });
+  cluster.store.put(resources.nodes, { ...node(), spec: {} });
+  answer.abort();
+  await pass(0.1);
+  end();
+  await until(() => replica.plan?.isComplete, 5);
+  expect([summary(), phase()]).toEqual([['one v2 finished'], 'Idle']);
 });
 
 it.each([
@@ -410,6 +438,13 @@ describe('replicas with different targets', () => {
     void newer.stop();
     await until(() => again.plan?.isComplete, 6);
     expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'again v2 finished']);
+  });
+
+  it('back off while the question is refused', async () => {
+    const { older } = await settled();
+    refuseWrites('old');
+    await until(() => older.warnings.length > 100, 5);
+    expect(older.warnings.length).toBeLessThan(50);
   });
 
   it('do not delay a rollback after both have stopped', async () => {

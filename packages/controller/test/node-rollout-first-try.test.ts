@@ -148,6 +148,18 @@ describe('options', () => {
     await expect(runNodeRollout(optionsWith({ isFinal: () => Promise.resolve(false) }))).rejects.toThrow('"isFinal" must not be async');
   });
 
+  it('onApplied is called as a method of the options', async () => {
+    const options = {
+      ...optionsWith({}),
+      plans: 0,
+      onApplied(): void {
+        this.plans += 1;
+      },
+    };
+    await runNodeRollout(options);
+    expect(options.plans).toBeGreaterThan(0);
+  });
+
   it('an AbortController in place of its signal is refused', async () => {
     await expect(runNodeRollout(optionsWith({}), new AbortController() as never)).rejects.toThrow('must be an AbortSignal');
   });

@@ -161,7 +161,8 @@ export function createReconciler(
     if (view !== undefined) metrics?.setStatus(pool, view.status);
     isMeasured ||= view !== undefined;
     if (plan.view === 'gone' && isMeasured) metrics?.setStatus(pool, { state: 'done', needsPerson: undefined, nodes: [] });
-    if (plan.view === 'gone') around.onGone();
+    // Steps that are left need this reconciler's backoff.
+    if (plan.view === 'gone' && steps.length === 0) around.onGone();
 
     const { applied, refusals, isStored } = await apply(steps, skipped, signal, () => view && events?.planned(view, steps));
     const due = isStored ? plan.calls?.() : undefined;

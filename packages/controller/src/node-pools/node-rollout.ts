@@ -7,6 +7,7 @@ import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { Step } from '../loop/driver.js';
 import { isOver } from '../loop/events.js';
+import { createCallbackGuard, refusingPromises } from './callbacks.js';
 import type { NodePoolKind } from './driver.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { hasLabels } from './reader.js';
@@ -36,12 +37,11 @@ export function runNodeRollout<N = unknown>(options: NodeRolloutOptions<N>, sign
 export async function runNodeRollout(options: NodeRolloutOptions, signal?: AbortSignal): Promise<NodesPlan | undefined> {
   requireValidOptions(options, signal);
   const { client, lease, clock = systemClock, recorder, metrics, update } = options;
-  // An error outside the loop would end the process, and its running updates with it.
-  const broken = new AbortController();
-  const onWatching = catchingRejections(options.onWatching, broken);
-  const onAnswer = catchingRejections(options.onAnswer, broken);
-  const tellApplied = catchingRejections(options.onApplied, broken);
-  const onWarning = catchingRejections(options.onWarning, broken) ?? warnOnStandardError(lease.name, clock);
+  const guard = createCallbackGuard();
+  const onWatching = guard.withRejections(options.onWatching);
+  const onAnswer = guard.withRejections(options.onAnswer);
+  const tellApplied = guard.withRejections(options.onApplied?.bind(options));
+  const onWarning = guard.withRejections(options.onWarning) ?? warnOnStandardError(lease.name, clock);
   const isFinal = options.isFinal && refusingPromises(options.isFinal);
   const stop = signal ?? new AbortController().signal;
   const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
@@ -51,7 +51,7 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     try {
       onWarning(text);
     } catch (error) {
-      broken.abort(error);
+      guard.fail(error);
     }
   }
   const forUpdates = { client, lease, timeoutMilliseconds, clock, onWarning: warnOfUpdate, isStandingBy };
@@ -70,31 +70,21 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
   };
   const isBusy = updates?.isBusy;
   const shared = { target: client, clock, recorder, metrics, onWatching, onAnswer, onWarning, isFinal, onApplied, isBusy };
+  let plan: NodesPlan | undefined;
   try {
-    const plan = await runNodePool(labelledPool(options, rivals), shared, AbortSignal.any([stop, broken.signal]));
-    broken.signal.throwIfAborted();
-    return plan;
+    plan = await runNodePool(labelledPool(options, rivals), shared, AbortSignal.any([stop, guard.signal]));
+    guard.signal.throwIfAborted();
   } catch (error) {
     if (isBusy?.()) warnOfUpdate(`the rollout ends once its running updates have: ${describeError(error)}`);
     throw error;
   } finally {
     await updates?.close();
     if (rivals.hasRival()) await resign(options);
+    guard.end();
   }
+  guard.signal.throwIfAborted();
+  return plan;
 }
-
-/** Nothing waits for an async callback, but its rejection ends the rollout as an error does. */
-function catchingRejections<A extends unknown[]>(callback: ((...args: A) => unknown) | undefined, broken: AbortController) {
-  if (!callback) return undefined;
-  return (...args: A): void => void Promise.resolve(callback(...args)).catch((error: unknown) => broken.abort(error));
-}
-
-/** A promise is truthy, so the first plan would pass for the last. */
-const refusingPromises = (isFinal: (plan: NodesPlan) => unknown) => (plan: NodesPlan) => {
-  const answer = isFinal(plan);
-  if (answer instanceof Promise) throw new TypeError('runNodeRollout: "isFinal" must not be async.');
-  return Boolean(answer);
-};
 
 /** Tells the replicas that stand by that this one has stopped. If that fails, they only wait longer. */
 async function resign({ client, lease: { namespace, name } }: NodeRolloutOptions): Promise<void> {

@@ -108,13 +108,16 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     const timeWithoutLease = measureSilence(clock, timeoutMilliseconds);
     /** The last attempt whose patch may have been stored, even if no answer came. */
     let sent: Run | undefined;
+    let isStored = false;
     let isAnnounced = false;
     let hasWarned = false;
 
     async function tryOnce(): Promise<Run | 'wait' | undefined> {
       const node = await read(name, stop);
-      if (node === undefined || !isDue(node)) return undefined;
+      if (node === undefined) return undefined;
       const own = sent !== undefined && showsAttempt(node, sent) ? sent : undefined;
+      isStored ||= own !== undefined;
+      if (!isDue(node)) return undefined;
       // Others count their wait from the note, and may have taken the node over before it was written.
       if (isAnnounced) return own && { ...own, node };
       if (own === undefined && isStandingBy()) return undefined;
@@ -143,7 +146,8 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       if (!isFree) return 'wait';
       if (deaths >= mostDeaths) {
         await fail(node, `its process died ${deaths} times during the update`);
-        return void life.note(name, null);
+        life.note(name, { stopped: marks.attempt!.started });
+        return undefined;
       }
       const isKnown = carried?.target === marks.claim!.target && (isSameAttempt || isSuccessor(node, carried));
       sent ??= { ...orderFor(node, clock.now()), known: isKnown ? carried : undefined, deaths };
@@ -158,7 +162,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal);
     }
     // If its patch was stored, other replicas need not wait for a call that was never made.
-    if (sent !== undefined && (isAnnounced || isStopping()))
+    if (sent !== undefined && (isStored || isStopping()))
       life.note(name, { stopped: sent.attempt.started, ...(sent.known && { carried: sent.known }) });
     return undefined;
   }
