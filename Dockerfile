@@ -16,8 +16,8 @@ RUN pnpm="npx --yes $(node --print 'require("./package.json").packageManager')" 
   && ln -s ../node_modules/@gardener-inplace/controller/dist/bin.js /app/bin/gardener-inplace-controller \
   && ln -s ../node_modules/@gardener-inplace/admission/dist/bin.js /app/bin/gardener-inplace-admission
 ARG TARGETARCH
-RUN node node_modules/typescript/bin/tsc --build tools/generate/agent-binary \
-  && node tools/generate/agent-binary/dist/main.js --arch "$TARGETARCH" --out /app/bin
+RUN node node_modules/typescript/bin/tsc --build tools/agent-binary \
+  && node tools/agent-binary/dist/main.js --arch "$TARGETARCH" --out /app/bin
 
 # Nothing runs in this stage, so building for another platform needs no emulation.
 FROM ${BASE}

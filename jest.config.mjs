@@ -23,7 +23,7 @@ process.execArgv.push(...shortRunFlags);
 delete process.env.GARDENER_INPLACE_LOGS;
 
 /** Every folder that has tests. */
-const tested = [...['packages', 'tools', 'examples', 'bench'].flatMap(workspacesIn), 'tools/cluster/control-plane', 'scripts'].filter(
+const tested = [...['packages', 'tests', 'tools', 'examples'].flatMap(workspacesIn), 'tests/cluster/control-plane', 'scripts'].filter(
   (folder) => existsSync(join(root, folder, 'test')),
 );
 

@@ -106,57 +106,6 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
 
-  bench:
-    dependencies:
-      '@gardener-inplace-tools/agent-binary':
-        specifier: workspace:^
-        version: link:../tools/generate/agent-binary
-      '@gardener-inplace-tools/cluster':
-        specifier: workspace:^
-        version: link:../tools/cluster
-      '@gardener-inplace-tools/oracle':
-        specifier: workspace:^
-        version: link:../tools/upstream/oracle
-      '@gardener-inplace/api':
-        specifier: workspace:^
-        version: link:../packages/api
-      '@gardener-inplace/cli':
-        specifier: workspace:^
-        version: link:../packages/cli
-      '@gardener-inplace/controller':
-        specifier: workspace:^
-        version: link:../packages/controller
-      '@gardener-inplace/declared-features':
-        specifier: workspace:^
-        version: link:../packages/declared-features
-      '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
-        version: link:../packages/kube-runtime
-      '@gardener-inplace/node-state':
-        specifier: workspace:^
-        version: link:../packages/node-state
-      '@gardener-inplace/rollout':
-        specifier: workspace:^
-        version: link:../packages/rollout
-      '@gardener-inplace/simulation':
-        specifier: workspace:^
-        version: link:../packages/simulation
-      '@gardener-inplace/test-cluster':
-        specifier: workspace:^
-        version: link:../packages/test-cluster
-      '@gardener-inplace/validation':
-        specifier: workspace:^
-        version: link:../packages/validation
-      '@gardener-inplace/worker-pool':
-        specifier: workspace:^
-        version: link:../packages/worker-pool
-      ajv:
-        specifier: 8.20.0
-        version: 8.20.0
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-
   examples/custom-controller:
     dependencies:
       '@gardener-inplace/controller':
@@ -186,9 +135,9 @@ importers:
 
   examples/playground:
     dependencies:
-      '@gardener-inplace-tools/cluster':
+      '@gardener-inplace-tests/cluster':
         specifier: workspace:^
-        version: link:../../tools/cluster
+        version: link:../../tests/cluster
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
@@ -210,9 +159,9 @@ importers:
 
   examples/quickstart:
     dependencies:
-      '@gardener-inplace-tools/cluster':
+      '@gardener-inplace-tests/cluster':
         specifier: workspace:^
-        version: link:../../tools/cluster
+        version: link:../../tests/cluster
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
@@ -525,89 +474,58 @@ importers:
         specifier: ^8.20.0
         version: 8.20.0
 
-  tools/checks/conformance:
+  tests/bench:
     dependencies:
+      '@gardener-inplace-tests/cluster':
+        specifier: workspace:^
+        version: link:../cluster
+      '@gardener-inplace-tests/oracle':
+        specifier: workspace:^
+        version: link:../oracle
+      '@gardener-inplace-tools/agent-binary':
+        specifier: workspace:^
+        version: link:../../tools/agent-binary
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../../packages/api
+        version: link:../../packages/api
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
       '@gardener-inplace/controller':
         specifier: workspace:^
-        version: link:../../../packages/controller
+        version: link:../../packages/controller
       '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../../packages/declared-features
-      '@gardener-inplace/node-agent':
+        version: link:../../packages/declared-features
+      '@gardener-inplace/kube-runtime':
         specifier: workspace:^
-        version: link:../../../packages/node-agent
+        version: link:../../packages/kube-runtime
       '@gardener-inplace/node-state':
         specifier: workspace:^
-        version: link:../../../packages/node-state
+        version: link:../../packages/node-state
       '@gardener-inplace/rollout':
         specifier: workspace:^
-        version: link:../../../packages/rollout
+        version: link:../../packages/rollout
+      '@gardener-inplace/simulation':
+        specifier: workspace:^
+        version: link:../../packages/simulation
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
-        version: link:../../../packages/test-cluster
+        version: link:../../packages/test-cluster
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../../packages/validation
+        version: link:../../packages/validation
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
-        version: link:../../../packages/worker-pool
-    devDependencies:
-      '@gardener-inplace/state-machine':
-        specifier: workspace:^
-        version: link:../../../packages/state-machine
-      '@kubernetes/client-node':
-        specifier: ^1.4.0
-        version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
-      '@types/js-yaml':
-        specifier: ^4.0.9
-        version: 4.0.9
-      js-yaml:
-        specifier: ^4.3.2
-        version: 4.3.2
-
-  tools/checks/docs:
-    dependencies:
-      '@gardener-inplace-examples/playground':
-        specifier: workspace:^
-        version: link:../../../examples/playground
-      '@gardener-inplace-tools/cluster':
-        specifier: workspace:^
-        version: link:../../cluster
-      '@gardener-inplace/test-cluster':
-        specifier: workspace:^
-        version: link:../../../packages/test-cluster
-      '@types/markdown-it':
-        specifier: ^14.1.2
-        version: 14.2.0
-      github-slugger:
-        specifier: ^2.0.0
-        version: 2.0.0
-      markdown-it:
-        specifier: ^14.1.0
-        version: 14.3.4
+        version: link:../../packages/worker-pool
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
       yaml:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/checks/floors:
-    dependencies:
-      '@swc/core':
-        specifier: 1.16.22
-        version: 1.16.22
-
-  tools/checks/public-api:
-    dependencies:
-      typescript:
-        specifier: 7.0.2
-        version: 7.0.2
-      yaml:
-        specifier: ^2.9.1
-        version: 2.9.1
-
-  tools/cluster:
+  tests/cluster:
     dependencies:
       '@gardener-inplace/admission':
         specifier: workspace:^
@@ -655,7 +573,50 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/explore:
+  tests/conformance:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../packages/api
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+      '@gardener-inplace/declared-features':
+        specifier: workspace:^
+        version: link:../../packages/declared-features
+      '@gardener-inplace/node-agent':
+        specifier: workspace:^
+        version: link:../../packages/node-agent
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../packages/rollout
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../packages/test-cluster
+      '@gardener-inplace/validation':
+        specifier: workspace:^
+        version: link:../../packages/validation
+      '@gardener-inplace/worker-pool':
+        specifier: workspace:^
+        version: link:../../packages/worker-pool
+    devDependencies:
+      '@gardener-inplace/state-machine':
+        specifier: workspace:^
+        version: link:../../packages/state-machine
+      '@kubernetes/client-node':
+        specifier: ^1.4.0
+        version: 1.4.0(bare-buffer@3.7.3)(supports-color@8.1.1)
+      '@types/js-yaml':
+        specifier: ^4.0.9
+        version: 4.0.9
+      js-yaml:
+        specifier: ^4.3.2
+        version: 4.3.2
+
+  tests/explore:
     dependencies:
       '@gardener-inplace/api':
         specifier: workspace:^
@@ -667,73 +628,22 @@ importers:
         specifier: 1.16.22
         version: 1.16.22
 
-  tools/generate/agent-binary:
+  tests/oracle:
     dependencies:
-      esbuild:
-        specifier: 0.27.7
-        version: 0.27.7
-      postject:
-        specifier: 1.0.0-alpha.6
-        version: 1.0.0-alpha.6
-
-  tools/generate/generators:
-    dependencies:
-      '@gardener-inplace-tools/upkeep':
-        specifier: workspace:^
-        version: link:../../upstream/upkeep
-      '@gardener-inplace/admission':
-        specifier: workspace:^
-        version: link:../../../packages/admission
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../../packages/api
+        version: link:../../packages/api
       '@gardener-inplace/cli':
         specifier: workspace:^
-        version: link:../../../packages/cli
-      '@gardener-inplace/controller':
+        version: link:../../packages/cli
+      '@gardener-inplace/declared-features':
         specifier: workspace:^
-        version: link:../../../packages/controller
-      '@gardener-inplace/kube-runtime':
-        specifier: workspace:^
-        version: link:../../../packages/kube-runtime
-      '@gardener-inplace/node-agent':
-        specifier: workspace:^
-        version: link:../../../packages/node-agent
-      '@gardener-inplace/node-state':
-        specifier: workspace:^
-        version: link:../../../packages/node-state
-      '@gardener-inplace/rollout':
-        specifier: workspace:^
-        version: link:../../../packages/rollout
+        version: link:../../packages/declared-features
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../../packages/validation
-      ajv:
-        specifier: 8.20.0
-        version: 8.20.0
-      ts-json-schema-generator:
-        specifier: 2.4.0
-        version: 2.4.0
-      typescript:
-        specifier: 5.9.3
-        version: 5.9.3
-      yaml:
-        specifier: 2.9.1
-        version: 2.9.1
+        version: link:../../packages/validation
 
-  tools/generate/image:
-    dependencies:
-      '@gardener-inplace/admission':
-        specifier: workspace:^
-        version: link:../../../packages/admission
-      '@gardener-inplace/cli':
-        specifier: workspace:^
-        version: link:../../../packages/cli
-      '@gardener-inplace/controller':
-        specifier: workspace:^
-        version: link:../../../packages/controller
-
-  tools/suites:
+  tests/suites:
     dependencies:
       '@gardener-inplace-examples/custom-controller':
         specifier: workspace:^
@@ -744,15 +654,15 @@ importers:
       '@gardener-inplace-examples/playground':
         specifier: workspace:^
         version: link:../../examples/playground
-      '@gardener-inplace-tools/agent-binary':
-        specifier: workspace:^
-        version: link:../generate/agent-binary
-      '@gardener-inplace-tools/cluster':
+      '@gardener-inplace-tests/cluster':
         specifier: workspace:^
         version: link:../cluster
-      '@gardener-inplace-tools/oracle':
+      '@gardener-inplace-tests/oracle':
         specifier: workspace:^
-        version: link:../upstream/oracle
+        version: link:../oracle
+      '@gardener-inplace-tools/agent-binary':
+        specifier: workspace:^
+        version: link:../../tools/agent-binary
       '@gardener-inplace/admission':
         specifier: workspace:^
         version: link:../../packages/admission
@@ -817,22 +727,112 @@ importers:
         specifier: ^2.9.1
         version: 2.9.1
 
-  tools/upstream/oracle:
+  tools/agent-binary:
     dependencies:
+      esbuild:
+        specifier: 0.27.7
+        version: 0.27.7
+      postject:
+        specifier: 1.0.0-alpha.6
+        version: 1.0.0-alpha.6
+
+  tools/docs:
+    dependencies:
+      '@gardener-inplace-examples/playground':
+        specifier: workspace:^
+        version: link:../../examples/playground
+      '@gardener-inplace-tests/cluster':
+        specifier: workspace:^
+        version: link:../../tests/cluster
+      '@gardener-inplace/test-cluster':
+        specifier: workspace:^
+        version: link:../../packages/test-cluster
+      '@types/markdown-it':
+        specifier: ^14.1.2
+        version: 14.2.0
+      github-slugger:
+        specifier: ^2.0.0
+        version: 2.0.0
+      markdown-it:
+        specifier: ^14.1.0
+        version: 14.3.4
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+
+  tools/floors:
+    dependencies:
+      '@swc/core':
+        specifier: 1.16.22
+        version: 1.16.22
+
+  tools/generators:
+    dependencies:
+      '@gardener-inplace-tools/upkeep':
+        specifier: workspace:^
+        version: link:../upkeep
+      '@gardener-inplace/admission':
+        specifier: workspace:^
+        version: link:../../packages/admission
       '@gardener-inplace/api':
         specifier: workspace:^
-        version: link:../../../packages/api
+        version: link:../../packages/api
       '@gardener-inplace/cli':
         specifier: workspace:^
-        version: link:../../../packages/cli
-      '@gardener-inplace/declared-features':
+        version: link:../../packages/cli
+      '@gardener-inplace/controller':
         specifier: workspace:^
-        version: link:../../../packages/declared-features
+        version: link:../../packages/controller
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
+      '@gardener-inplace/node-agent':
+        specifier: workspace:^
+        version: link:../../packages/node-agent
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../packages/rollout
       '@gardener-inplace/validation':
         specifier: workspace:^
-        version: link:../../../packages/validation
+        version: link:../../packages/validation
+      ajv:
+        specifier: 8.20.0
+        version: 8.20.0
+      ts-json-schema-generator:
+        specifier: 2.4.0
+        version: 2.4.0
+      typescript:
+        specifier: 5.9.3
+        version: 5.9.3
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
-  tools/upstream/upkeep: {}
+  tools/image:
+    dependencies:
+      '@gardener-inplace/admission':
+        specifier: workspace:^
+        version: link:../../packages/admission
+      '@gardener-inplace/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+
+  tools/public-api:
+    dependencies:
+      typescript:
+        specifier: 7.0.2
+        version: 7.0.2
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
+
+  tools/upkeep: {}
 
 packages:
 

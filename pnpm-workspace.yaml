@@ -1,13 +1,8 @@
 packages:
   - packages/*
   - examples/*
-  - tools/checks/*
-  - tools/cluster
-  - tools/suites
-  - tools/explore
-  - tools/generate/*
-  - tools/upstream/*
-  - bench
+  - tests/*
+  - tools/*
 # `npm start`/`npm test` bring the exact pnpm through npx; by default pnpm also resolves the
 # packageManager pin for every platform, which warns or fails where a platform package is missing.
 pmOnFail: ignore

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { build } from 'rolldown';
-import { licensesOf } from '../tools/generate/agent-binary/src/licenses.mjs';
+import { licensesOf } from '../tools/agent-binary/src/licenses.mjs';
 import { inRoot, readJson } from './stages/root.mjs';
 
 const { bin = {}, dependencies = {} } = readJson('package.json');

@@ -1,8 +1,8 @@
 // Runs the case files that live with the packages through the built packages, areas with an adapter only.
 import { existsSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { expectedAreas } from '../tools/checks/conformance/dist/expected-areas.js';
-import { conformance } from '../tools/checks/conformance/dist/report.js';
+import { expectedAreas } from '../tests/conformance/dist/expected-areas.js';
+import { conformance } from '../tests/conformance/dist/report.js';
 import { inRoot, packageNames } from './stages/root.mjs';
 
 const files = packageNames()

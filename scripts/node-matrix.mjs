@@ -12,7 +12,7 @@ import { since } from './stages/duration.mjs';
 import { inRoot, readJson } from './stages/root.mjs';
 import { jest } from './stages/jest.mjs';
 
-const versions = readJson(inRoot('tools/upstream/support.json')).node;
+const versions = readJson(inRoot('tools/upkeep/support.json')).node;
 const major = (version) => Number(version.split('.')[0]);
 
 const say = (line) => console.log(`[${since()}] ${line}`);

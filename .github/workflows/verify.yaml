@@ -36,8 +36,8 @@ jobs:
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: ~/.cache/gardener-inplace
-          key: go-programs-${{ runner.arch }}-${{ hashFiles('tools/**/go.sum', 'tools/**/*.go') }}-${{ inputs.suite }}
-          restore-keys: go-programs-${{ runner.arch }}-${{ hashFiles('tools/**/go.sum', 'tools/**/*.go') }}
+          key: go-programs-${{ runner.arch }}-${{ hashFiles('tests/**/go.sum', 'tests/**/*.go') }}-${{ inputs.suite }}
+          restore-keys: go-programs-${{ runner.arch }}-${{ hashFiles('tests/**/go.sum', 'tests/**/*.go') }}
       - run: npm run verify -- "$SUITE" ${{ inputs.all && '--all' || '' }}
       - name: Keep the logs of a failure
         if: failure() || cancelled()

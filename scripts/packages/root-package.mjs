@@ -6,7 +6,7 @@ import { inlinedIn } from './inlined.mjs';
 import { published } from './pack.mjs';
 
 const quickstart = inRoot('examples/quickstart');
-const cluster = inRoot('tools/cluster');
+const cluster = inRoot('tests/cluster');
 
 /** Written last, so that an interrupted build is started again. */
 const mainProgram = inRoot('dist/gardener-inplace.js');

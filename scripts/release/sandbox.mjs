@@ -10,7 +10,7 @@ import { inRoot, readJson, root } from '../stages/root.mjs';
 
 export const scope = '@gardener-inplace';
 
-export const support = readJson(inRoot('tools/upstream/support.json'));
+export const support = readJson(inRoot('tools/upkeep/support.json'));
 
 /** Installed on demand, since no other command needs them. Verdaccio 6.8 is the last for Node 20. */
 const tools = ['verdaccio@6.8.0', 'yarn@1.22.22', readJson(inRoot('package.json')).packageManager];

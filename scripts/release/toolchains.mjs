@@ -104,7 +104,7 @@ export const clientNode2 = async (sandbox) => {
       };
       ${roundTrip('import', 'withProvider(cluster.kubeconfig())')}
       console.log(await roundTrip());`,
-    'own-controller.ts': readFileSync(new URL('../../tools/checks/conformance/test/clients/own-controller.ts', import.meta.url), 'utf8'),
+    'own-controller.ts': readFileSync(new URL('../../tests/conformance/test/clients/own-controller.ts', import.meta.url), 'utf8'),
     'control.js': `import { conduct, createMachine, inNewCluster } from './own-controller.js';
       console.log(...(await inNewCluster(conduct)), ...(await inNewCluster(createMachine)));`,
   });

@@ -14,7 +14,7 @@ const inputsHash = (name) =>
   contentHash([
     ...[name, ...inlinedIn(name)].flatMap((each) => ['src', 'package.json'].map((path) => inRoot('packages', each, path))),
     ...(isInlining(name)
-      ? [inliningBundler, inRoot('tools/generate/agent-binary/src/licenses.mjs')]
+      ? [inliningBundler, inRoot('tools/agent-binary/src/licenses.mjs')]
       : [
           inRoot('packages', name, 'tsup.config.ts'),
           inRoot('tsup.base.ts'),

@@ -31,12 +31,11 @@ const script = (name, file) => async (args) => {
   return prepared === 0 ? launch(name, file, args) : prepared;
 };
 
-/** A jest project of tools/suites. */
+/** A jest project of tests/suites. */
 const suite = (name) => async (args) =>
-  (await build({ projects: ['tools/suites'] })) || launch(name, 'tools/suites/dist/main.js', [name, ...args], false, jestFlags);
+  (await build({ projects: ['tests/suites'] })) || launch(name, 'tests/suites/dist/main.js', [name, ...args], false, jestFlags);
 
-const upkeep = (name) => (args) =>
-  program(name, { file: 'tools/upstream/upkeep/dist/main.js', parts: ['tools/upstream/upkeep'] })([name, ...args]);
+const upkeep = (name) => (args) => program(name, { file: 'tools/upkeep/dist/main.js', parts: ['tools/upkeep'] })([name, ...args]);
 
 export const commands = {
   start: program('start', { file: 'examples/quickstart/dist/main.js', parts: ['examples/quickstart'] }),
@@ -44,25 +43,25 @@ export const commands = {
   verify: (args) => verify(args, () => build({ types: true })),
   build: () => build({ types: true }),
   generate,
-  conformance: program('conformance', { file: 'tools/checks/conformance/dist/main.js', parts: ['tools/checks/conformance'], quiet: true }),
-  bench: program('bench', { file: 'bench/dist/main.js', parts: ['bench'], quiet: true }),
+  conformance: program('conformance', { file: 'tests/conformance/dist/main.js', parts: ['tests/conformance'], quiet: true }),
+  bench: program('bench', { file: 'tests/bench/dist/main.js', parts: ['tests/bench'], quiet: true }),
   browser: suite('browser'),
-  picture: program('picture', { file: 'tools/suites/dist/browser/picture.js', parts: ['tools/suites'] }),
-  explore: program('explore', { file: 'tools/explore/dist/main.js', parts: ['tools/explore'] }),
-  oracle: program('oracle', { file: 'tools/upstream/oracle/dist/main.js', parts: ['tools/upstream/oracle'] }),
-  'agent-binary': program('agent-binary', { file: 'tools/generate/agent-binary/dist/main.js', parts: ['tools/generate/agent-binary'] }),
+  picture: program('picture', { file: 'tests/suites/dist/browser/picture.js', parts: ['tests/suites'] }),
+  explore: program('explore', { file: 'tests/explore/dist/main.js', parts: ['tests/explore'] }),
+  oracle: program('oracle', { file: 'tests/oracle/dist/main.js', parts: ['tests/oracle'] }),
+  'agent-binary': program('agent-binary', { file: 'tools/agent-binary/dist/main.js', parts: ['tools/agent-binary'] }),
   'agent-crashes': suite('agent-crashes'),
   'server-conformance': suite('server-conformance'),
-  api: program('api', { file: 'tools/checks/public-api/dist/main.js', parts: ['tools/checks/public-api'] }),
+  api: program('api', { file: 'tools/public-api/dist/main.js', parts: ['tools/public-api'] }),
   interop: suite('interop'),
   e2e: suite('e2e'),
-  'control-plane': program('control-plane', { file: 'tools/cluster/control-plane/dist/main.js', parts: ['tools/cluster/control-plane'] }),
+  'control-plane': program('control-plane', { file: 'tests/cluster/control-plane/dist/main.js', parts: ['tests/cluster/control-plane'] }),
   playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
   dashboard: program('dashboard', { file: 'examples/dashboard/dist/main.js', parts: ['examples/dashboard'] }),
   docs: async (args) =>
-    (await build({ projects: ['tools/checks/docs', ...workspacesIn('packages')], types: true })) ||
+    (await build({ projects: ['tools/docs', ...workspacesIn('packages')], types: true })) ||
     (args.includes('--form') ? 0 : await commands['agent-binary']([])) ||
-    launch('docs', 'tools/checks/docs/dist/main.js', args),
+    launch('docs', 'tools/docs/dist/main.js', args),
   'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
   'release:rehearse': rehearse,
   'agent-node': upkeep('agent-node'),

@@ -4,8 +4,8 @@ import { inRoot } from './root.mjs';
 import { node, stage } from './stage.mjs';
 import { shortRunFlags } from './v8-flags.mjs';
 
-const generators = 'tools/generate/generators';
-const floors = 'tools/checks/floors';
+const generators = 'tools/generators';
+const floors = 'tools/floors';
 
 const run = (group, flags) => node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags]);
 

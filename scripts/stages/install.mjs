@@ -7,7 +7,7 @@ import { run } from './stage.mjs';
 const stamp = () => inRoot('node_modules/.installed');
 
 /** Folders with a package.json of their own. */
-const workspaces = () => ['packages', 'examples', 'tools', 'bench', '.'].flatMap(workspacesIn);
+const workspaces = () => ['packages', 'examples', 'tests', 'tools', '.'].flatMap(workspacesIn);
 
 const wanted = () =>
   contentHash([inRoot('pnpm-lock.yaml'), inRoot('pnpm-workspace.yaml'), ...workspaces().map((folder) => inRoot(folder, 'package.json'))]);

@@ -12,10 +12,10 @@ const script = (name) => node([inRoot('scripts', name)]);
 const checks = [
   ['format', () => node([bin('oxfmt/bin/oxfmt'), '--check', '.'])],
   ['lint', () => node([bin('oxlint/bin/oxlint')])],
-  ['floors', () => node([...shortRunFlags, inRoot('tools/checks/floors/dist/main.js')])],
+  ['floors', () => node([...shortRunFlags, inRoot('tools/floors/dist/main.js')])],
   ['knip', () => node([...shortRunFlags, bin('knip/bin/knip.js'), '--no-progress'])],
   ['generated files', checkGenerated],
-  ['public API', () => node([...shortRunFlags, inRoot('tools/checks/public-api/dist/main.js')])],
+  ['public API', () => node([...shortRunFlags, inRoot('tools/public-api/dist/main.js')])],
   ['leaks', () => script('check-leaks.mjs')],
   ['references', () => script('check-references.mjs')],
 ];

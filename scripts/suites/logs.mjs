@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
 
-/** Read by `logFolder` of tools/cluster/control-plane. */
+/** Read by `logFolder` of tests/cluster/control-plane. */
 export const logsVariable = 'GARDENER_INPLACE_LOGS';
 export const logsHome = inRoot('.cache/logs');
 

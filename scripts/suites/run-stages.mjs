@@ -32,10 +32,10 @@ import { closingLine, judge } from './verdict.mjs';
  */
 const provideProgram = async (program) => {
   if (program === 'Go') {
-    const go = (await import('../../tools/cluster/control-plane/dist/assets/provide-go.js')).provideGo(console.log);
+    const go = (await import('../../tests/cluster/control-plane/dist/assets/provide-go.js')).provideGo(console.log);
     return go.ok ? undefined : go.reason;
   }
-  const found = (await import('../../tools/suites/dist/browser/chromium.js')).findChromium({ install: true });
+  const found = (await import('../../tests/suites/dist/browser/chromium.js')).findChromium({ install: true });
   return 'missing' in found ? found.missing : undefined;
 };
 

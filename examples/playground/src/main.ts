@@ -2,7 +2,7 @@ import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { interruption } from '@gardener-inplace-tools/cluster';
+import { interruption } from '@gardener-inplace-tests/cluster';
 import { startPlayground } from './playground.js';
 
 const usage = `usage: npm run playground -- [--in-place-pool] [--nodes-only] [--no-controller]

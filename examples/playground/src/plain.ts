@@ -1,5 +1,5 @@
 // A cluster without Gardener: four hosts, a workload with a budget, and the real controller with one InPlacePool.
-import { until } from '@gardener-inplace-tools/cluster/until';
+import { until } from '@gardener-inplace-tests/cluster/until';
 import { type InPlacePool, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
 import { findCondition, isReady } from '@gardener-inplace/api/helpers';
 import { runInPlacePools } from '@gardener-inplace/controller';

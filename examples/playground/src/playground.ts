@@ -6,8 +6,8 @@ import {
   technicalID,
   wanted,
   withVersions,
-} from '@gardener-inplace-tools/cluster';
-import { until } from '@gardener-inplace-tools/cluster/until';
+} from '@gardener-inplace-tests/cluster';
+import { until } from '@gardener-inplace-tests/cluster/until';
 import { marks, type Node, type Pod, resources, type Shoot } from '@gardener-inplace/api';
 import { runPoolController } from '@gardener-inplace/controller';
 import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';

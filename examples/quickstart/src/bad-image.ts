@@ -3,8 +3,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { run } from '@gardener-inplace/cli';
-import { badImage, gpusOf, manual } from '@gardener-inplace-tools/cluster';
-import { checkStopped, recordCordons, type Stage, whyNoBadImage, withBadImage } from '@gardener-inplace-tools/cluster/demo';
+import { badImage, gpusOf, manual } from '@gardener-inplace-tests/cluster';
+import { checkStopped, recordCordons, type Stage, whyNoBadImage, withBadImage } from '@gardener-inplace-tests/cluster/demo';
 
 const policy = [
   'maxUnavailable: 2',

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { renderTimeline } from '@gardener-inplace/cli';
 import { createObserver } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import { automatic, expectationsOf, manual, readManifests } from '@gardener-inplace-tools/cluster';
-import { recordPhases, runDemo, showSummary, startStage, writeTimeline } from '@gardener-inplace-tools/cluster/demo';
+import { automatic, expectationsOf, manual, readManifests } from '@gardener-inplace-tests/cluster';
+import { recordPhases, runDemo, showSummary, startStage, writeTimeline } from '@gardener-inplace-tests/cluster/demo';
 import { stopBadImage } from './bad-image.js';
 import { createShoot, planPath, requestUpdate, rollAutomaticPool, selectByHand, showResult, skipMinorVersion } from './update.js';
 

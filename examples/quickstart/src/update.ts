@@ -14,8 +14,8 @@ import {
   technicalID,
   wanted,
   withVersions,
-} from '@gardener-inplace-tools/cluster';
-import { check, checkExit, checkRules, checkUpdated, type Stage } from '@gardener-inplace-tools/cluster/demo';
+} from '@gardener-inplace-tests/cluster';
+import { check, checkExit, checkRules, checkUpdated, type Stage } from '@gardener-inplace-tests/cluster/demo';
 
 /** The `trainer` pods of workloads.yaml need this feature, so they only run on nodes that declare it. */
 const feature = 'RestartAllContainersOnContainerExits';

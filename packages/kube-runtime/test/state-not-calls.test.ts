@@ -6,7 +6,7 @@ const root = join(import.meta.dirname, '../../..');
 const folders = (parent: string): readonly string[] => readdirSync(join(root, parent)).map((name) => `${parent}/${name}/test`);
 
 /** Every file of every test in the repository. */
-const files = ['packages', 'tools', 'tools/checks', 'tools/cluster', 'tools/generate', 'tools/upstream', 'examples']
+const files = ['packages', 'tests', 'tests/cluster', 'tools', 'examples']
   .flatMap(folders)
   .filter((folder) => existsSync(join(root, folder)))
   .flatMap((folder) =>

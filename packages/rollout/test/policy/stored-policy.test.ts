@@ -28,10 +28,7 @@ it.each<PoolPolicy>([
 });
 
 it('the stored policy has every key that 1330c7a declares, and no other', () => {
-  const declared = readFileSync(
-    new URL('../../../../tools/checks/public-api/baselines/1330c7a/declarations.golden.txt', import.meta.url),
-    'utf8',
-  );
+  const declared = readFileSync(new URL('../../../../tools/public-api/baselines/1330c7a/declarations.golden.txt', import.meta.url), 'utf8');
   const bodies = [...declared.matchAll(/^export interface (?:RolloutSchedule|PoolPolicy) [^]*?^}/gm)].join();
   const accepted = [...bodies.matchAll(/readonly (\w+)\?:/g)].map(([, key]) => key);
   const firstOf = (key: string) => Object.keys(splitPolicy({ [key]: true }).policy ?? {});

@@ -1,4 +1,4 @@
-// Generated for Gardener v1.155.2 by `node tools/upstream/oracle/dist/validation/write-feature-history.js`. Do not edit.
+// Generated for Gardener v1.155.2 by `node tests/oracle/dist/validation/write-feature-history.js`. Do not edit.
 
 /** Names, separated by spaces, with the Kubernetes minors that added, removed and locked them; 0 for none. */
 export type History = readonly (readonly [names: string, added: number, removed: number, locked?: number, lockedTo?: boolean])[];

@@ -1,0 +1,70 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { freePorts, retryTakenPorts } from '@gardener-inplace-tests/cluster/control-plane';
+import { type Program, programOf, type Programs, technicalID } from '@gardener-inplace-tests/cluster';
+import { stringify } from 'yaml';
+import { untilListening } from './listening.js';
+import type { Originals } from './originals.js';
+
+/** Who decides about machines: our controller, or machine-controller-manager. */
+export type Leader = 'ours' | 'original';
+export type Ending = 'SIGTERM' | 'SIGKILL';
+
+export interface LeadersOptions {
+  readonly programs: Programs;
+  readonly directory: string;
+  /** Kubeconfig files by program and side. */
+  readonly access: (program: string, side: 'control' | 'target') => Promise<string>;
+  readonly originals: Originals;
+}
+
+/** One leader at a time, as in a landscape that moves from one to the other. */
+export interface Leaders {
+  /** Ends the one that leads, if any, then starts the other. */
+  handOver(to: Leader, ending?: Ending): Promise<void>;
+  readonly leader: Leader | undefined;
+}
+
+/** Starts machine-controller-manager or the machine controller. Both insist on a port for their metrics. */
+export const startOriginal = (
+  name: 'machine-controller-manager' | 'machine-controller',
+  { programs, directory, access, originals }: LeadersOptions,
+  moreFlags: readonly string[] = [],
+): Promise<Program> =>
+  retryTakenPorts(async () => {
+    const [port = 0] = await freePorts(1);
+    const flags = [
+      `--control-kubeconfig=${await access(name, 'control')}`,
+      `--target-kubeconfig=${await access(name, 'target')}`,
+      `--namespace=${technicalID}`,
+      '--address=127.0.0.1',
+      `--port=${port}`,
+      '--v=3',
+    ];
+    const log = join(directory, `${name}.log`);
+    return untilListening(programs.start(originals(name), [...flags, ...moreFlags], log), port, log);
+  });
+
+export function createLeaders(options: LeadersOptions): Leaders {
+  const { programs, directory, access } = options;
+  let running: { readonly leader: Leader; readonly program: Program } | undefined;
+
+  const startOurs = async (): Promise<Program> => {
+    const config = join(directory, 'controller.yaml');
+    const [kubeconfig, targetKubeconfig] = await Promise.all([access('controller', 'control'), access('controller', 'target')]);
+    const policy = { taintAfterUpdate: true };
+    await writeFile(config, stringify({ namespace: technicalID, kubeconfig, targetKubeconfig, policy, probePort: 0 }));
+    return programs.start(programOf('controller'), ['--config', config], join(directory, 'controller.log'));
+  };
+
+  return {
+    handOver: async (to, ending = 'SIGTERM') => {
+      running?.program.kill(ending);
+      await running?.program.ended;
+      running = { leader: to, program: await (to === 'ours' ? startOurs() : startOriginal('machine-controller-manager', options)) };
+    },
+    get leader() {
+      return running?.leader;
+    },
+  };
+}

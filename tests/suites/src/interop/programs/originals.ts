@@ -1,0 +1,35 @@
+import { findControlPlane, findGo } from '@gardener-inplace-tests/cluster/control-plane';
+import { buildGardenerProgram, type GardenerProgram } from '@gardener-inplace-tests/oracle/gardener-programs';
+import { Unavailable } from '../../checks/check.js';
+
+/**
+ * The file of one of Gardener's own programs.
+ * @throws Error if the scene does not list it
+ */
+export type Originals = (name: GardenerProgram) => string;
+
+function requireControlPlane(): void {
+  const found = findControlPlane();
+  if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
+  if (found.from === 'go') throw new Unavailable('the control plane is not built: npm run control-plane');
+  if (found.from === 'kubeconfig') throw new Unavailable('KUBECONFIG is set, and scenes need clusters of their own');
+}
+
+/**
+ * Builds the programs that are missing.
+ * @throws Unavailable without a control plane or Go, and Error if a build fails
+ */
+export function buildOriginals(names: readonly GardenerProgram[]): Originals {
+  requireControlPlane();
+  const files = new Map<GardenerProgram, string>();
+  for (const name of new Set(names)) {
+    const built = buildGardenerProgram(name, console.log);
+    if (!built.ok) throw findGo().ok ? new Error(built.reason) : new Unavailable(built.reason);
+    files.set(name, built.file);
+  }
+  return (name) => {
+    const file = files.get(name);
+    if (file === undefined) throw new Error(`${name} was not built: add it to the programs of the scene`);
+    return file;
+  };
+}
