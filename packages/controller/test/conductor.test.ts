@@ -15,6 +15,21 @@ it.each([{}, { pool: '' }, { pool: 'gpu,cpu' }, { pool: 'gpu', dryRun: true }])(
   expect(runConductor({ target: {}, ...options } as never, AbortSignal.abort())).rejects.toThrow(TypeError),
 );
 
+describe.each(['client', 'server'] as const)('a dry run on the %s', (dryRun) => {
+  it.each([
+    ['serves no ResourceSlices', 'resourceslices', 404],
+    ['does not let it read ResourceSlices', 'resourceslices', 403],
+    ['does not let it read PersistentVolumes', 'persistentvolumes', 403],
+  ])('ends with a plan and stores nothing if the cluster %s', async (_, resource, code) => {
+    pool.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
+    let writes = 0;
+    pool.cluster.onWrite(() => (writes += 1));
+    const plan = await runConductor({ target: pool.client, pool: 'gpu', dryRun }, new AbortController().signal);
+    expect(plan?.writes).not.toHaveLength(0);
+    expect(writes).toBe(0);
+  });
+});
+
 describe('Events', () => {
   describe('across restarts', () => {
     const recorder = { record: (event: Occurrence) => void pool.events.push(event) } as never;

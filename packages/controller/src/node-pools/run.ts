@@ -5,6 +5,7 @@ import {
   type KubeClient,
   type KubeError,
   type Metrics,
+  type Resource,
   silentLogger,
   StartError,
   systemClock,
@@ -174,12 +175,19 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   return end?.plan;
 }
 
+/** An access review is sent with `create`, but it is a question and stores nothing. */
+const isReview = ({ group }: Resource): boolean => group === 'authorization.k8s.io';
+
 /** A write that is aborted on its way might be applied without being reported. Evictions are not reported, and may hang. */
 function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | undefined): KubeClient {
-  const [dryRun, skipped] = [mode === 'server', mode === 'client' ? Promise.resolve({} as never) : undefined];
+  const dryRun = mode === 'server';
+  const skipped = mode === 'client' ? Promise.resolve({} as never) : undefined;
   return {
     ...client,
-    create: (resource, object, call) => skipped ?? client.create(resource, object, { ...call, signal: undefined, dryRun }),
+    create(resource, object, call) {
+      if (isReview(resource)) return client.create(resource, object, call);
+      return skipped ?? client.create(resource, object, { ...call, signal: undefined, dryRun });
+    },
     patch: (resource, object, patch, call) => skipped ?? client.patch(resource, object, patch, { ...call, signal: undefined, dryRun }),
     delete: (resource, object, call) => skipped ?? client.delete(resource, object, { ...call, signal: undefined, dryRun }),
     evict: (pod, call) => skipped ?? client.evict(pod, { ...call, dryRun }),
