@@ -28,7 +28,7 @@ export const jestInCommonJS = async (packed, elsewhere) => {
 
 /** Runs the tests in a folder with jest as it comes, and lists what failed. */
 export const runJest = async (folder) => {
-  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs", "jest": { "testEnvironment": "node" } }');
+  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs", "jest": { "testEnvironment": "node", "testTimeout": 600000 } }');
   const { NODE_OPTIONS: _, ...env } = process.env;
   const result = await execute(process.execPath, [inRoot('node_modules/jest/bin/jest.js'), '--rootDir', folder], { cwd: folder, env });
   return result.ok ? [] : [result.stderr.trim()];

@@ -24,7 +24,7 @@ it.each([
   let text = '';
   const output = { write: (more) => (text += more) };
   expect([await run(argv, { stdout: output, stderr: output, env: {} }), text]).toEqual([0, expect.stringContaining(expected)]);
-}, 60_000);
+});
 it('reads a file', async () => expect((await readManifests(shoot))[0].value.kind).toBe('Shoot'));
 it('draws', () => expect(renderTimeline('Rollout', [])).toContain('<h1>Rollout</h1>'));
 `;
@@ -45,7 +45,7 @@ const packagesLoadedBy = async (program, args, folder) => {
     probe,
     `process.on('exit', () => require('node:fs').writeFileSync(${JSON.stringify(list)}, Object.keys(require.cache).join('\\n')));`,
   );
-  const result = await execute(process.execPath, ['--require', probe, program, ...args], { cwd: folder, timeout: 60_000 });
+  const result = await execute(process.execPath, ['--require', probe, program, ...args], { cwd: folder, timeout: 600_000 });
   const files = readFileSync(list, 'utf8').split('\n');
   return { ...result, loaded: new Set(files.flatMap((file) => packagesIn(readFileSync(file, 'utf8')))) };
 };

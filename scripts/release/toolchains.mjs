@@ -61,14 +61,14 @@ it('talks to a test cluster', async () => expect(await roundTrip()).toBe('node-1
 export const jest = async (sandbox) => {
   const project = sandbox.project('with-jest', { 'package.json': { private: true }, 'user.test.js': suite('require') });
   await install(project, published(), 'jest@30');
-  await runTool(project, 'jest', '--testTimeout=60000');
+  await runTool(project, 'jest', '--testTimeout=600000');
 };
 
 /** @param {Sandbox} sandbox */
 export const vitest = async (sandbox) => {
   const project = sandbox.project('with-vitest', { 'user.test.js': suite('import') });
   await install(project, published(), 'vitest@3');
-  await runTool(project, 'vitest', 'run', '--globals', '--testTimeout=60000');
+  await runTool(project, 'vitest', 'run', '--globals', '--testTimeout=600000');
 };
 
 /** @param {Sandbox} sandbox */

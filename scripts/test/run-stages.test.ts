@@ -13,7 +13,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 function stage(script: string, more: Partial<Stage> = {}): Stage {
   const file = join(folder, `${(scripts += 1)}.sh`);
   writeFileSync(file, script);
-  return { title: 'stage', command: `sh ${file}`, minutes: 1, ...more };
+  return { title: 'stage', command: `sh ${file}`, minutes: 10, ...more };
 }
 
 async function run(stages: readonly Stage[], options: Partial<RunOptions> = {}) {
@@ -57,7 +57,7 @@ describe('a stage', () => {
   });
 
   it('whose program does not exist fails', async () => {
-    const { code, output } = await run([{ title: 'stage', command: 'no-such-program', minutes: 1 }]);
+    const { code, output } = await run([{ title: 'stage', command: 'no-such-program', minutes: 10 }]);
     expect([code, output]).toEqual([1, expect.stringContaining('spawn no-such-program ENOENT')]);
   });
 

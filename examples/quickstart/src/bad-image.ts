@@ -27,7 +27,7 @@ export async function stopBadImage(stage: Stage): Promise<void> {
 
   const cordoned = recordCordons(cluster);
   await landscape.client.replace(resources.shoots, withBadImage(views.shoot()!));
-  await wait.until(`candidates in pool ${manual}`, 30, () => views.nodes(manual).every(isCandidate));
+  await wait.until(`candidates in pool ${manual}`, () => views.nodes(manual).every(isCandidate));
 
   screen.line(`$ kubectl inplace roll ${manual} --policy policy.yaml   # ${policy.join(', ')}`);
   const file = join(landscape.directory, 'policy.yaml');

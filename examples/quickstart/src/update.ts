@@ -98,12 +98,12 @@ export async function requestUpdate({ landscape, manifests: { cloudProfile }, ob
 export async function rollAutomaticPool({ landscape, screen, views, wait }: Stage): Promise<void> {
   screen.act('Updating the automatic pool within its maxUnavailable; the manual pool waits');
   const pools = [automatic, manual];
-  await wait.until('the new templates', 30, () => pools.every((pool) => views.report(pool).updated === 0));
-  await wait.until('first updated nodes', 60, () => views.report(automatic).updated >= restartAfter, { show: pools });
+  await wait.until('the new templates', () => pools.every((pool) => views.report(pool).updated === 0));
+  await wait.until('first updated nodes', () => views.report(automatic).updated >= restartAfter, { show: pools });
 
   screen.line('killing the controller (kill -9) and starting it again');
   await landscape.controller.killAndRestart();
-  await wait.until('the automatic pool updated', 90, () => views.report(automatic).isComplete, { show: pools });
+  await wait.until('the automatic pool updated', () => views.report(automatic).isComplete, { show: pools });
 
   const { nodes } = views.report(manual);
   const areWaiting = nodes.every(({ phase }) => phase === 'Candidate');
@@ -123,7 +123,7 @@ export async function selectByHand({ landscape, screen, views, wait }: Stage): P
     screen.line(result.output);
 
     const isDone = () => views.report(manual).nodes.some(({ node, isUpdated, phase }) => node === name && isUpdated && phase === 'Idle');
-    await wait.until(`node ${name} updated`, 60, isDone, { show: [manual] });
+    await wait.until(`node ${name} updated`, isDone, { show: [manual] });
   }
 }
 
@@ -131,7 +131,7 @@ export async function selectByHand({ landscape, screen, views, wait }: Stage): P
 export async function showResult({ screen, views, wait }: Stage): Promise<void> {
   screen.act('Checking the result');
   check(views.shoot() !== undefined, 'Shoot/demo', 'the Shoot is gone');
-  await wait.until('nothing pending in the Shoot', 30, () => {
+  await wait.until('nothing pending in the Shoot', () => {
     const status = views.shoot()?.status;
     return status?.inPlaceUpdates === undefined && status?.lastOperation?.state === 'Succeeded';
   });

@@ -11,7 +11,7 @@ export const promtoolFolder = (scratch: string): string => join(scratch, 'promet
 export function providePromtool(scratch: string): boolean {
   const cwd = join(scratch, 'prometheus');
   mkdirSync(cwd, { recursive: true });
-  const succeeds = (program: string, ...args: string[]): boolean => spawnSync(program, args, { cwd, timeout: 60_000 }).status === 0;
+  const succeeds = (program: string, ...args: string[]): boolean => spawnSync(program, args, { cwd, timeout: 600_000 }).status === 0;
   const isUnpacked = (): boolean => existsSync(join(promtoolFolder(scratch), 'promtool'));
   if (isUnpacked() || succeeds('promtool', '--version')) return true;
   // Newer distributions have a separate package for it.

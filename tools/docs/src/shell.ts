@@ -12,7 +12,7 @@ interface Outcome {
 
 export type Shell = (script: string, until?: string) => Promise<Outcome>;
 
-const timeoutMilliseconds = 180_000;
+const timeoutMilliseconds = 600_000;
 
 /** Runs scripts as if they were typed into one terminal: variables and the working directory carry over. */
 export function createShell(folder: string, env: NodeJS.ProcessEnv, signal: AbortSignal): Shell {

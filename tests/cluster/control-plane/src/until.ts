@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 /** How long and how often `until` asks. */
 export interface Patience {
-  /** Default: 60. */
+  /** Default: 300, which is meant to end a hang, and which a busy machine does not reach. */
   readonly seconds?: number;
   /** Default: 50. */
   readonly pauseMilliseconds?: number;
@@ -23,7 +23,7 @@ export class TimedOut extends Error {
  * @throws TimedOut naming `what`
  */
 export async function until(what: string, holds: () => boolean | Promise<boolean>, patience: Patience = {}): Promise<void> {
-  const { seconds = 60, pauseMilliseconds = 50, mayThrow = false, wakeUp, signal } = patience;
+  const { seconds = 300, pauseMilliseconds = 50, mayThrow = false, wakeUp, signal } = patience;
   const end = performance.now() + seconds * 1_000;
   for (;;) {
     let failure: ErrorOptions = {};

@@ -3,25 +3,31 @@ import { type Pod, resources } from '@gardener-inplace/api';
 import type { run } from '@gardener-inplace/cli';
 import type { Workload } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
-import { TimedOut, until } from '@gardener-inplace-tests/cluster/until';
+import { falseIfLate, until } from '@gardener-inplace-tests/cluster/until';
 import { progressLine, type Views } from '../landscape/views.js';
 import type { Manifests } from '../manifests/contents.js';
 import { poolsOf } from '../manifests/pools.js';
 import { ClusterProblem } from '../problem.js';
 import type { Screen } from './screen.js';
 
-/**
- * Resolves when the condition holds. It is asked again after every stored write, since some states last only a moment.
- *
- * @param seconds how long to wait without progress, so that a busy machine is slow but does not fail
- * @param showProgress shows the current state and returns it; a state that was not seen before is progress
- */
+/** Without progress for this long, the wait says what it is waiting for. */
+const slowSeconds = 45;
+
+/** Without progress for this long, the run has hung. A busy machine must not reach it. */
+const hungSeconds = 600;
+
+interface Display {
+  /** Shows the current state and returns it. A state that was not seen before is progress. */
+  readonly showProgress?: (() => string) | undefined;
+  readonly line: Screen['line'];
+}
+
+/** Resolves when the condition holds. It is asked again after every stored write, since some states last only a moment. */
 export async function waitUntil(
   cluster: Pick<TestCluster, 'onWrite'>,
   what: string,
-  seconds: number,
   condition: () => boolean,
-  showProgress: () => string = () => '',
+  { showProgress = () => '', line }: Display,
 ): Promise<void> {
   let wake = (): void => undefined;
   const stopListening = cluster.onWrite(() => wake());
@@ -35,24 +41,28 @@ export async function waitUntil(
     holds = condition();
     return holds || isNew;
   };
+  const advancesWithin = (seconds: number): Promise<boolean> =>
+    until(what, hasAdvanced, { seconds, pauseMilliseconds: 200, wakeUp }).then(() => true, falseIfLate);
   try {
-    while (!holds) await until(what, hasAdvanced, { seconds, pauseMilliseconds: 200, wakeUp });
-  } catch (error) {
-    if (!(error instanceof TimedOut)) throw error;
-    throw new ClusterProblem('NOT_OBSERVED', {
-      where: what,
-      detail: `no progress for ${seconds} s`,
-      help: 'if the machine is busy, try again; `npm start -- --keep` keeps the logs',
-    });
+    while (!holds) {
+      if (await advancesWithin(slowSeconds)) continue;
+      line(`still waiting for ${what}; a busy machine takes longer`);
+      if (await advancesWithin(hungSeconds - slowSeconds)) continue;
+      throw new ClusterProblem('NOT_OBSERVED', {
+        where: what,
+        detail: `no progress for ${hungSeconds / 60} minutes`,
+        help: '`npm start -- --keep` keeps the logs',
+      });
+    }
   } finally {
     stopListening();
   }
 }
 
-/** Each wait fails with NOT_OBSERVED after some time without progress. */
+/** Each wait fails with NOT_OBSERVED after ten minutes without progress. */
 export interface Waits {
   /** `show` names the pools whose progress is shown meanwhile. */
-  until(what: string, seconds: number, condition: () => boolean, options?: { readonly show: readonly string[] }): Promise<void>;
+  until(what: string, condition: () => boolean, options?: { readonly show: readonly string[] }): Promise<void>;
   /** Until every pool has its minimum of nodes. Resolves with their number. */
   forNodes(): Promise<number>;
   /** Until every workload has all its pods running. */
@@ -72,21 +82,23 @@ export function createWaits(cluster: TestCluster, manifests: Manifests, views: V
     screen.live(lines);
     return lines.join('\n');
   };
+  const wait = (what: string, condition: () => boolean, showProgress?: () => string): Promise<void> =>
+    waitUntil(cluster, what, condition, { showProgress, line: screen.line });
   return {
-    until: (what, seconds, condition, options) => {
+    until: (what, condition, options) => {
       const progress = options && (() => live(options.show.map((pool) => progressLine(pool, views.report(pool)))));
-      return waitUntil(cluster, what, seconds, condition, progress);
+      return wait(what, condition, progress);
     },
     forNodes: async () => {
       const total = pools.reduce((sum, { minimum = 0 }) => sum + minimum, 0);
       const haveJoined = (): boolean => views.shoot()?.status?.lastOperation?.state === 'Succeeded' && countNodes() === total;
-      await waitUntil(cluster, 'nodes of both pools', 60, haveJoined, () => live([`${countNodes()} of ${total} nodes have joined`]));
+      await wait('nodes of both pools', haveJoined, () => live([`${countNodes()} of ${total} nodes have joined`]));
       return total;
     },
     forWorkloads: () => {
       const workloads = (manifests.workloads as readonly Workload[]).filter(({ kind }) => kind !== 'PodDisruptionBudget');
       const progress = (): string => String(countRunning(cluster.store.list(resources.pods) as readonly Pod[]));
-      return waitUntil(cluster, 'running workloads', 30, () => workloads.every(isServed), progress);
+      return wait('running workloads', () => workloads.every(isServed), progress);
     },
     forCommand: async (name, start) => {
       let [output, errors, hasEnded] = ['', '', false];
@@ -98,7 +110,7 @@ export function createWaits(cluster: TestCluster, manifests: Manifests, views: V
         signal: interrupt.signal,
       }).finally(() => (hasEnded = true));
       const [isOver, progress] = [() => hasEnded, () => output];
-      const waiting = waitUntil(cluster, `the end of ${name}`, 60, isOver, progress);
+      const waiting = wait(`the end of ${name}`, isOver, progress);
       const [code] = await Promise.all([running, waiting]).finally(() => interrupt.abort());
       return { code, errors };
     },

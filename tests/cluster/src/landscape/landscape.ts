@@ -25,6 +25,7 @@ import { poolsOf } from '../manifests/pools.js';
 import type { Manifests } from '../manifests/contents.js';
 import { createPrograms, type Programs } from './programs.js';
 import type { Undo } from '../undo.js';
+import { repeatingUnansweredWrites } from './slow-webhook.js';
 import { startWebhook } from './webhook.js';
 
 /** Everything that runs on the API server: webhook, controller, machines and stand-ins. */
@@ -128,7 +129,7 @@ async function startAll({ ground, manifests, keep, logs, imageWithoutGPUs, undo 
   );
   const kubeconfig = join(directory, 'kubeconfig');
   await writeFile(kubeconfig, ground.kubeconfig(), { mode: 0o600 });
-  return { client, controller, programs, kubeconfig, directory };
+  return { client: repeatingUnansweredWrites(client), controller, programs, kubeconfig, directory };
 }
 
 function machinesOf(

@@ -45,7 +45,7 @@ async function startedURL({ ended }: Program, log: string): Promise<string> {
   if (url !== undefined && !hasEnded) return url;
   throw new ClusterProblem('PROCESS_FAILED', {
     where: log,
-    detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start within 60 s',
+    detail: hasEnded ? 'the admission webhook ended before it listened' : 'the admission webhook did not start to listen',
     help: '`npm start -- --keep` keeps its log',
   });
 }

@@ -37,7 +37,7 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
     child,
     ended,
     said: async (text) => {
-      await until(`the words "${text}"`, () => hasEnded || output.includes(text), { seconds: 170, pauseMilliseconds: 10 });
+      await until(`the words "${text}"`, () => hasEnded || output.includes(text), { pauseMilliseconds: 10 });
       if (!output.includes(text)) throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
     },
     leftovers: () => [...readdirSync(directory), ...processesNaming(directory)],

@@ -17,29 +17,33 @@ afterEach(() => {
   expect(writes.listenerCount('write')).toBe(0);
 });
 
-it.each<[string, (second: number) => string, string]>([
-  ['goes on while there is progress', (second) => `${Math.floor(second / 8)} nodes`, 'done'],
-  ['gives up if nothing changes', () => '1 node', 'NOT_OBSERVED'],
-  ['gives up if the state only flaps', (second) => `${second % 2} nodes`, 'NOT_OBSERVED'],
-])('a wait that takes three times its limit %s', async (_, stateAt, expected) => {
-  // Each look takes a second on this clock, and a write follows it.
-  let second = 0;
+const slow = 'still waiting for nodes; a busy machine takes longer';
+
+it.each<[string, (minute: number) => string, string[]]>([
+  ['says nothing while there is progress', (minute) => `${minute} nodes`, ['done']],
+  ['slows down if progress takes eight minutes', (minute) => `${Math.floor(minute / 8)} nodes`, [slow, slow, slow, slow, 'done']],
+  ['gives up if nothing changes', () => '1 node', [slow, 'NOT_OBSERVED']],
+  ['gives up if the state only flaps', (minute) => `${minute % 2} nodes`, [slow, 'NOT_OBSERVED']],
+])('a wait of half an hour %s', async (_, stateAt, expected) => {
+  // Each look takes a minute on this clock, and a write follows it.
+  let minute = 0;
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
   const condition = (): boolean => {
     setImmediate(() => writes.emit('write'));
-    jest.advanceTimersByTime(1_000);
-    return ++second >= 30;
+    jest.advanceTimersByTime(60_000);
+    return ++minute >= 30;
   };
-  const end = waitUntil(cluster, 'nodes', 10, condition, () => stateAt(second)).then(
+  const lines: string[] = [];
+  const end = await waitUntil(cluster, 'nodes', condition, { showProgress: () => stateAt(minute), line: (text) => lines.push(text) }).then(
     () => 'done',
     (error: { code: string }) => error.code,
   );
-  expect(await end).toBe(expected);
+  expect([...lines, end]).toEqual(expected);
 });
 
 it('sees a state that lasts for two turns of the event loop after a write', async () => {
   let holds = false;
-  const waiting = waitUntil(cluster, 'a moment', 1, () => holds);
+  const waiting = waitUntil(cluster, 'a moment', () => holds, { line: () => undefined });
   await nextTurn();
   holds = true;
   writes.emit('write');

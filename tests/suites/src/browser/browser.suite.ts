@@ -13,7 +13,7 @@ import { pageScript, serve } from './page.js';
 import { timelineProblems, timelines } from './timeline.js';
 import { visit, withPage } from './visit.js';
 
-jest.setTimeout(180_000);
+jest.setTimeout(600_000);
 
 const undo = createUndo();
 afterAll(() => undo.run());

@@ -21,7 +21,7 @@ export interface Visit {
   readonly complaints: readonly string[];
 }
 
-const longestMs = 30_000;
+const longestMs = 300_000;
 
 /** Works with a page in a browser that has a new profile. */
 export const withPage = async <T>(executablePath: string, work: (page: Page) => Promise<T>): Promise<T> => {

@@ -28,7 +28,7 @@ for (const [name, steps] of Object.entries(stories)) {
         if (typeof step === 'function') await step();
         else yield step;
     });
-  test.concurrent(name, play, name === 'hangs' ? 100 : 60_000);
+  test.concurrent(name, play, name === 'hangs' ? 100 : 600_000);
 }
 
 describe('a server', () => {

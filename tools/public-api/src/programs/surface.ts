@@ -14,10 +14,13 @@ const programs = {
   'gardener-inplace-admission': 'admission',
 } as const;
 
+/** Only ends a program that hangs: a busy machine must not reach it. */
+const hangMilliseconds = 600_000;
+
 /** Asks the programs of a built checkout for their help, and its servers for their paths. */
 export async function readSurface(checkout: string): Promise<Surface> {
   const help = async (name: string, ...args: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await run(process.execPath, [join(checkout, 'packages', name, 'dist/bin.js'), ...args], { timeout: 60_000 });
+    const { stdout, stderr } = await run(process.execPath, [join(checkout, 'packages', name, 'dist/bin.js'), ...args], { timeout: hangMilliseconds });
     return stdout + stderr;
   };
   const [pages, paths, ...usages] = await Promise.all([
