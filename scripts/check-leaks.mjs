@@ -42,6 +42,11 @@ const rules = [
   { what: 'a property with more than 1000 runs', pattern: /numRuns:\s*(?!1_?000\b)\d[\d_]*\d{3}\b/, where: isTest },
   { what: 'a limit that scripts/fast-check.mjs sets for all', pattern: /interruptAfterTimeLimit|configureGlobal\(/, where: isTest },
   {
+    what: 'a comment that turns off all lint rules, or one that guards the architecture',
+    pattern: /(?:ox|es)lint-disable[\w-]*(?:\s*(?:$|\*\/|--)|.*(?:no-restricted|purity\/|max-lines))/,
+    where: (file) => file.startsWith('packages/'),
+  },
+  {
     what: 'a reminder of unfinished work',
     pattern: new RegExp(`\\b(?:${unfinished})\\b`),
     where: (file) => !file.endsWith('pnpm-lock.yaml'),

@@ -1,12 +1,50 @@
-import { join } from 'node:path';
+// `node main.js [--draw]`, in the root of the repository. Checks the imports, or for `npm run generate` only draws the package graph.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
-import { checkFloors } from './floors.js';
+import { format } from 'dependency-cruiser';
+import { blindSpots } from './blind-spots.js';
+import { cruiseFolders } from './cruise.js';
+import { packageGraph } from './graph.js';
+import { manifestProblems } from './manifests.js';
 
-// `--check` is the default. `npm run generate` passes it to every generator.
-const { values } = parseArgs({ options: { graph: { type: 'boolean', default: false }, check: { type: 'boolean' } } });
-const findings = checkFloors(join(import.meta.dirname, '../../..'), { redraw: values.graph });
-for (const { where, what, isWarning } of findings) console.log(`${isWarning ? 'warning' : 'error'}: ${where} ${what}`);
+const page = 'docs/architecture.md';
+const place = /(?<=<!-- package graph: .* -->\n)[^]*?(?=<!-- end of package graph -->)/;
 
-const errors = findings.filter(({ isWarning }) => !isWarning).length;
-console.log(`${errors} errors, ${findings.length - errors} warnings`);
-process.exitCode = errors === 0 ? 0 : 1;
+/** The folders that have a package in each of their subfolders. */
+const parents = ['packages', 'tests', 'tools', 'examples'];
+
+const read = (file: string): string => readFileSync(file, 'utf8');
+const sourcesIn = (parent: string): string[] =>
+  readdirSync(parent)
+    .map((name) => `${parent}/${name}/src`)
+    .filter((folder) => existsSync(folder));
+
+function pageWith(graph: string): string {
+  if (!place.test(read(page))) throw new Error(`${page} has lost the markers of the package graph`);
+  return read(page).replace(place, () => `\n${graph}\n\n`);
+}
+
+async function draw(): Promise<string[]> {
+  const { result, floors } = await cruiseFolders(sourcesIn('packages'));
+  const unseen = blindSpots(result, floors, sourcesIn('packages'));
+  if (unseen.length === 0) writeFileSync(page, pageWith(await packageGraph(result, floors)));
+  return unseen;
+}
+
+async function check(): Promise<string[]> {
+  const { result, floors } = await cruiseFolders([...parents, 'scripts']);
+  console.log((await format(result, { outputType: 'err-long' })).output);
+  const isDrawn = pageWith(await packageGraph(result, floors)) === read(page);
+  return [
+    ...(result.summary.error === 0 ? [] : ['imports break the rules of .dependency-cruiser.mjs']),
+    ...blindSpots(result, floors, parents.flatMap(sourcesIn)),
+    ...sourcesIn('packages').flatMap((folder) => manifestProblems(result, dirname(folder), read)),
+    ...(isDrawn ? [] : [`${page} has an outdated package graph: run \`npm run generate\``]),
+  ];
+}
+
+const { values } = parseArgs({ options: { draw: { type: 'boolean', default: false } } });
+const problems = await (values.draw ? draw() : check());
+for (const problem of problems) console.log(`error: ${problem}`);
+process.exitCode = problems.length === 0 ? 0 : 1;

@@ -1,84 +1,133 @@
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+// Each rule of .dependency-cruiser.mjs fails for a planted fault, and passes what is close to it.
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { checkFloors } from '../src/floors.js';
-import { isPure, plan } from '../src/plan.js';
-import { faults, type Fault } from './faults.js';
-import { fileOf, isManifest, plant } from './plant.js';
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { blindSpots } from '../src/blind-spots.js';
+import { type Fault, fileOf, packageNames, root, runOnFaults } from './plant.js';
 
-interface Report {
-  readonly tool: string;
-  readonly where: string;
-  readonly what: string;
-  /** The dependency that it is about, if `what` does not name it. */
-  readonly about?: string;
-}
+const rollout = 'packages/rollout/src';
+const tool = 'tools/docs/src';
+const adapters = 'tests/conformance/src/adapters/cases';
+const ours = (name: string): string => `import '@gardener-inplace/${name}';`;
+const manifest = (more: object): string => JSON.stringify({ type: 'module', exports: './src/index.ts', ...more });
+const pure = ['admission-handlers', 'api', 'declared-features', 'node-state', 'rollout', 'state-machine', 'validation', 'worker-pool'];
 
-const table: Readonly<Record<string, readonly Fault[]>> = {
-  ...faults,
-  'lint and the plan agree on which packages are pure': Object.keys(plan).map((name) => [
-    `packages/${name}/src`,
-    'void process;',
-    ...(isPure(name) ? ['oxlint no-restricted-globals'] : []),
-  ]),
+const faults: Readonly<Record<string, readonly Fault[]>> = {
+  'a package imports only the floors below it': [
+    ['packages/validation/src', ours('api')],
+    [rollout, ours('validation'), 'floors'],
+    [rollout, "import type {} from '@gardener-inplace/cli';", 'floors'],
+    [rollout, "await import('@gardener-inplace/controller');", 'floors'],
+    ['packages/node-state/src', ours('rollout'), 'floors'],
+    ['packages/admission/src', ours('state-machine'), 'floors'],
+    ['packages/kube-runtime/src', ours('api'), 'floors'],
+    ['packages/cli/src', ours('controller')],
+    ['packages/cli/src', ours('simulation'), 'floors'],
+    ['packages/cli/src', "import '@gardener-inplace-tools/docs';", 'floors'],
+  ],
+  'tests, but not sources, may import the stand-ins and what the root has': [
+    ['packages/controller/test', ours('test-cluster')],
+    ['packages/controller/src', ours('test-cluster'), 'floors'],
+    ['packages/api/test', `import '@jest/globals'; import '../src/index.js'; ${ours('simulation')}`],
+    ['packages/api/test', ours('cli'), 'floors-in-tests'],
+    ['packages/api/test', "import 'left-pad';", 'unresolved'],
+    [tool, "import 'yaml';", 'unlisted'],
+    [tool, "import type {} from 'yaml';", 'unlisted'],
+    ['tools/docs/part/src', "import 'yaml';", 'unlisted'],
+    [tool, "// import 'yaml';\nvoid \"import 'yaml'\";"],
+  ],
+  'another package is imported by its name': [
+    [rollout, "import '../../api/src/index.js';", 'by-name'],
+    [tool, "import '../../../packages/api/src/index.js';", 'by-name'],
+    ['scripts', "import '../packages/api/src/index.js';", 'by-name'],
+    ['scripts', "import '../tools/docs/src/index.js';"],
+  ],
+  'a folder imports only the layers below it': [
+    [`${rollout}/policy/keys.ts`, 'void 0;'],
+    [`${rollout}/node`, "import '../policy/keys.js';", 'layers'],
+    [`${rollout}/core`, "import '../policy/keys.js';"],
+    [`${rollout}/core`, "import '../index.js';", 'layers'],
+    [`${rollout}/drivers/nodes/plan.ts`, "import '../../policy/keys.js';"],
+    [`${rollout}/drivers/nodes`, "import './plan.js';"],
+    [`${rollout}/drivers/machines`, "import '../nodes/plan.js';", 'drivers-apart'],
+    ['packages/node-state/src/protocol/orders.ts', 'void 0;'],
+    ['packages/node-state/src/public', "import '../protocol/orders.js';", 'layers'],
+  ],
+  'a pure package imports no built-in of Node': [
+    ...packageNames.map((name): Fault => [`packages/${name}/src`, "import 'node:fs';", ...(pure.includes(name) ? ['pure'] : [])]),
+    [rollout, "import 'fs';", 'pure'],
+    [rollout, "await import('node:fs');", 'pure'],
+    [rollout, "export type Stats = import('node:fs').Stats;", 'pure'],
+    [`${rollout}/impure.generated.ts`, "import 'node:fs';", 'pure'],
+    ['packages/api/test', "import 'node:fs';"],
+  ],
+  'files form no cycle': [
+    [`${tool}/self.ts`, "import './self.js';", 'no-cycle'],
+    [`${tool}/a.ts`, "import './b.js';", 'no-cycle'],
+    [`${tool}/b.ts`, "import type {} from './a.js';", 'no-cycle'],
+    [`${tool}/c.ts`, "export * from './d.js';", 'no-cycle'],
+    [`${tool}/d.ts`, "void (() => import('./c.js'));", 'no-cycle'],
+    [`${tool}/two-ways.ts`, "import './left.js'; await import('./right.js');"],
+    [`${tool}/left.ts`, "import './right.js';"],
+    [`${tool}/right.ts`, 'void 0;'],
+  ],
+  'the Kubernetes client and the quickstart stay where they are': [
+    ['packages/kube-runtime/test', "import '@kubernetes/client-node';"],
+    ['packages/api/test', "import '@kubernetes/client-node';", 'one-client'],
+    [tool, "import '@gardener-inplace-examples/quickstart';", 'quickstart'],
+    ['examples/quickstart/src', ours('cli')],
+  ],
+  'an adapter asks only what a program could ask': [
+    ['tests/conformance/src/area.ts', 'void 0;'],
+    ['tests/conformance/src/report.ts', 'void 0;'],
+    [adapters, `import '../../area.js'; import 'node:fs'; ${ours('worker-pool')}`],
+    [adapters, "import '../../report.js';", 'adapters'],
+  ],
 };
-const all = Object.values(table).flat();
-const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'floors-')));
-const folder = join(scratch, 'repository');
 
-const run = <Output>(program: string, ...args: string[]): Output => {
-  const { stdout, stderr, status } = spawnSync(process.execPath, [join(scratch, 'node_modules', program), ...args], {
-    cwd: folder,
-    timeout: 500_000,
-    encoding: 'utf8',
+const forManifests: readonly Fault[] = [
+  ['packages/node-agent/package.json', manifest({ dependencies: { pino: '*', semver: '*', yaml: '*' }, devDependencies: { ajv: '*' } })],
+  ['packages/node-agent/src', "import 'semver'; import 'yaml'; import 'ajv';"],
+  ['packages/node-agent/test', "import 'pino';"],
+  ['packages/attic/package.json', manifest({})],
+  ['packages/attic/src', 'void 0;'],
+  ['tools/empty/src/notes.md', ''],
+];
+
+const all = [...Object.values(faults).flat(), ...forManifests];
+let run: ReturnType<typeof runOnFaults>;
+beforeAll(() => void (run = runOnFaults(all, 'tools/floors/dist/main.js')));
+
+const rulesAgainst = (file: string): string[] =>
+  [...run.stdout.matchAll(/error ([\w-]+):\s+(\S+)/g)].filter(([, , from]) => from === file).map(([, rule = '']) => rule);
+
+describe.each(Object.entries(faults))('%s', (_title, cases) => {
+  it.each(cases.map((fault) => [fault[0], fault[1], fault] as const))('%s: %j', (_where, _text, fault) => {
+    expect(rulesAgainst(fileOf(fault, all.indexOf(fault)))).toEqual(fault.slice(2));
   });
-  if (status !== 1 || !stdout.startsWith('{')) throw new Error(`${program} ended with ${status}:\n${stdout}${stderr}`);
-  return JSON.parse(stdout) as Output;
-};
-
-const oxlint = (): Report[] =>
-  run<{ diagnostics: { filename: string; code?: string; message: string }[] }>('oxlint/bin/oxlint', '--format=json').diagnostics.map(
-    ({ filename, code, message }) => ({ tool: 'oxlint', where: filename, what: code ?? message }),
-  );
-
-const knip = (): Report[] =>
-  run<{ issues: { file: string }[] }>('knip/bin/knip.js', '--reporter=json').issues.flatMap(({ file, ...kinds }) =>
-    Object.entries<{ name: string }[]>(kinds).flatMap(([what, found]) =>
-      found.map(({ name }) => ({ tool: 'knip', where: file, what, about: name })),
-    ),
-  );
-
-let reports: readonly Report[] = [];
-beforeAll(() => {
-  plant(folder, all);
-  reports = [...oxlint(), ...knip(), ...checkFloors(folder).map(({ where, what }) => ({ tool: 'floors', where, what }))];
-});
-afterAll(() => rmSync(scratch, { recursive: true }));
-
-const reportsOn = (fault: Fault): readonly Report[] => {
-  const dependency = isManifest(fault[0]) ? fault[1].replace('dev ', '') : '';
-  return reports.filter(({ where, what, about = what }) => where === fileOf(fault, all.indexOf(fault)) && about.includes(dependency));
-};
-
-describe.each(Object.entries(table))('%s', (_title, cases) => {
-  it.each(cases.map((fault) => [fault[0], fault[1].slice(0, 100), fault] as const))('%s: %j', (_where, _what, fault) => {
-    const [, , ...expected] = fault;
-    // A case gives the tool and a part of its message.
-    const found = reportsOn(fault).map(
-      ({ tool, what }) => expected.find((each) => each.startsWith(tool) && what.includes(each.slice(tool.length + 1))) ?? `${tool} ${what}`,
-    );
-    expect(found.sort()).toEqual(expected.sort());
-  });
 });
 
-it('also reports the function that only adapters use, the changed graph, and nothing else', () => {
-  const expected = new Set(all.flatMap(reportsOn));
-  // The root's manifest only lends packages to the cases.
-  const others = reports.filter((report) => !expected.has(report) && report.where !== 'package.json');
-  expect(others.map(({ tool, where, what }) => `${tool}: ${where} ${what}`)).toEqual([
-    'floors: tests/conformance/src/adapters asks worker-pool for what no other package reaches: onlyForCases',
-    'floors: docs/architecture.md has an outdated package graph: run `pnpm floors --graph`',
+it('has a fault for every rule', async () => {
+  const { default: configuration } = (await import(join(root, '.dependency-cruiser.mjs'))) as {
+    default: { forbidden: { name: string }[] };
+  };
+  expect(new Set(all.flatMap((fault) => fault.slice(2)))).toEqual(new Set(configuration.forbidden.map(({ name }) => name)));
+});
+
+it.each([
+  'imports break the rules',
+  'packages/node-agent/package.json lacks ajv in its dependencies',
+  'packages/node-agent/package.json depends on pino, which no source imports',
+  'packages/node-agent/package.json uses yaml, for which docs/maintainers/dependencies.md gives no reason',
+  'packages/attic/src is on no floor',
+  'tools/empty/src yields no modules',
+  'docs/architecture.md has an outdated package graph',
+])('fails and says "%s"', (problem) => {
+  expect(run).toEqual({ status: 1, stdout: expect.stringContaining(`error: ${problem}`) });
+});
+
+it('fails for a package of which dependency-cruiser reads nothing, as beside TypeScript 7', () => {
+  const floors = [{ title: 'floor 0', packages: { api: [] } }];
+  expect(blindSpots({ modules: [] }, floors, ['packages/api/src'])).toEqual([
+    expect.stringContaining('packages/api/src yields no modules'),
   ]);
 });

@@ -1,53 +1,43 @@
-// Which tool reports which fault. A case without reports is allowed.
+// What .oxlintrc.json refuses in the packages, and what it passes.
+import { beforeAll, describe, expect, it } from '@jest/globals';
+import { type Fault, fileOf, packageNames, runOnFaults } from './plant.js';
 
-/**
- * Where it is planted, what is planted, and every report about it.
- * - A folder gets a new file with that text. A file is written as named.
- * - A `package.json` gets the dependency `NAME`, or `dev NAME`.
- */
-export type Fault = readonly [where: string, what: string, ...reports: string[]];
+const pure = 'packages/api/src';
+const impure = 'packages/node-agent/src';
+const global = 'no-restricted-globals';
+const property = 'no-restricted-properties';
+const clock = 'no-clock-or-randomness';
+const declared = 'no-declared-globals';
+const impureNames = ['admission', 'cli', 'controller', 'kube-runtime', 'node-agent', 'simulation', 'test-cluster'];
 
-const [pure, impure, tool] = ['packages/api/src', 'packages/node-agent/src', 'tests/explore/src'];
-const adapters = 'tests/conformance/src/adapters/cases';
-const [global, property] = ['oxlint no-restricted-globals', 'oxlint no-restricted-properties'];
-const [builtIn, cycle, importType] = ['oxlint no-nodejs-modules', 'oxlint no-cycle', 'oxlint consistent-type-imports'];
-const [unlisted, refused] = ['floors does not list', 'floors may not import'];
-// In two parts, or the checks would take it for a comment of this file.
-const disable = 'lint-' + 'disable';
-
-export const faults: Readonly<Record<string, readonly Fault[]>> = {
+const faults: Readonly<Record<string, readonly Fault[]>> = {
   'a pure package reads no clock and uses no randomness': [
     [pure, 'Date.now();', property],
     [pure, 'Date?.now();', property],
     [pure, '[1].map(Date.now);', property],
     [pure, 'Math.random();', property],
-    [pure, "Math['random']();", property, 'floors Math except as'],
-    [pure, 'const { now } = Date; now();', property, 'floors Date except as'],
-    [pure, 'const { random } = Math; random();', property, 'floors Math except as'],
-    [pure, 'const clock = Date; clock.now();', 'floors Date except as'],
-    [pure, '[1].map(Date);', 'floors Date except as'],
-    [pure, 'Date();', 'floors Date except as'],
-    [pure, 'void new Date();', 'floors new Date()'],
-    [pure, 'void new Date(...([] as string[]));', 'floors new Date()'],
+    [pure, "Math['random']();", property, clock],
+    [pure, 'const { now } = Date; now();', property, clock],
+    [pure, 'const { random } = Math; random();', property, clock],
+    [pure, 'const clock = Date; clock.now();', clock],
+    [pure, '[1].map(Date);', clock],
+    [pure, 'Date();', clock],
+    [pure, 'void new Date();', clock],
+    [pure, 'void new Date(...([] as string[]));', clock],
     [pure, "Math.max(new Date('2026-01-01T00:00:00Z').getTime(), Date.parse('2026-01-01'), Date.UTC(2026));"],
     [pure, 'void ((at: Date): boolean => at instanceof Date);'],
     ['packages/admission-handlers/src/options.ts', 'void new Date();'],
     [impure, 'Date.now(); void new Date(); Math.random();'],
   ],
   'a pure package touches nothing outside': [
-    [pure, "import { join } from 'node:path'; join();", builtIn],
-    [pure, "import 'fs';", builtIn],
-    [pure, "await import('node:fs');", builtIn],
-    [pure, "export type Stats = import('node:fs').Stats;", importType],
     [pure, 'void process.env;', global],
     [pure, 'void globalThis.process;', global],
     [pure, 'void globalThis;', global],
-    [pure, "void new Function('return 1');", global, 'oxlint no-new-func', 'oxlint no-implied-eval'],
+    [pure, "void new Function('return 1');", global, 'no-new-func', 'no-implied-eval'],
     [pure, 'setTimeout(() => 1);', global],
     [pure, 'const later = setTimeout; later(() => 1);', global],
     [pure, 'void { crypto };', global],
-    [pure, 'declare const process: { env: object }; void process.env;', 'floors declare process'],
-    [pure, 'void ((performance: number): number => performance);', 'floors declare performance'],
+    [pure, 'declare const process: { env: object }; void process.env;', declared],
     [pure, 'const a = { process: 1, now: 2 }; void a.process;'],
     [pure, 'export interface Process { readonly process: Function; now(): Date }'],
     [pure, 'export type Host = typeof process;', global],
@@ -57,149 +47,37 @@ export const faults: Readonly<Record<string, readonly Fault[]>> = {
       'declare const console: Console; console.warn(1); console.log(1);',
       property,
     ],
-    [`${pure}/impure.generated.ts`, "import 'node:fs'; Date.now(); void fetch('');", builtIn, property, global],
-    ['packages/rollout/src/node', "import 'node:fs'; import '../policy/keys.js';", builtIn, 'oxlint no-restricted-imports'],
-    ['packages/rollout/src/policy/keys.ts', 'void 0;'],
-    [impure, "import { join } from 'node:path'; import 'fs'; join(process.cwd());"],
-    ['packages/api/test', "import 'node:fs'; void process.env; void new Date();"],
+    [`${pure}/impure.generated.ts`, "Date.now(); void fetch('');", property, global],
+    [impure, 'process.cwd();'],
+    ['packages/api/test', 'void process.env; void new Date();'],
   ],
-  'a package uses only the floors below it': [
-    ['packages/validation/package.json', '@gardener-inplace/api'],
-    ['packages/validation/src', "import '@gardener-inplace/api';"],
-    ['packages/rollout/package.json', '@gardener-inplace/validation', 'floors may not depend'],
-    ['packages/rollout/src', "import '@gardener-inplace/validation';"],
-    ['packages/rollout/src', "import '@gardener-inplace/cli';", unlisted, 'knip unlisted'],
-    ['packages/node-state/package.json', '@gardener-inplace/rollout', 'floors may not depend'],
-    ['packages/node-state/src', "import '@gardener-inplace/rollout';"],
-    ['packages/admission/package.json', '@gardener-inplace/state-machine', 'floors may not depend'],
-    ['packages/admission/src', "import '@gardener-inplace/state-machine';"],
-    ['packages/cli/package.json', 'dev @gardener-inplace/controller'],
-    ['packages/cli/src', "import '@gardener-inplace/controller';"],
-    ['packages/cli/package.json', 'dev @gardener-inplace/simulation', 'floors may not depend'],
-    ['packages/cli/src', "import '@gardener-inplace/simulation';"],
-    ['packages/rollout/src', "import '../../checks/validation/src/index.js';", 'floors outside of its folder'],
-    [tool, "import '../../packages/api/src/index.js';", 'floors outside of its folder'],
-    ['scripts', "import '../packages/api/src/index.js';", 'floors outside of its folder'],
-    ['scripts', "import '../tests/explore/src/index.js';"],
-  ],
-  'tests, but not code, may use the stand-ins and what the root has': [
-    ['packages/controller/package.json', 'dev @gardener-inplace/test-cluster'],
-    ['packages/controller/test', "import '@gardener-inplace/test-cluster';"],
-    ['packages/controller/src', "import '@gardener-inplace/test-cluster';", unlisted],
-    ['packages/api/package.json', 'dev @gardener-inplace/simulation'],
-    [
-      'packages/api/test',
-      "import '@jest/globals'; import '@gardener-inplace/simulation'; import '@gardener-inplace/api'; import '../src/index.js';",
-    ],
-    ['packages/api/test', "import '@gardener-inplace/cli';", unlisted, 'knip unlisted'],
-    ['packages/api/test', "import 'left-pad';", 'knip unlisted'],
-    ['tests/explore/test', "import 'left-pad';", 'knip unlisted'],
-    ['packages/validation/package.json', 'dev @gardener-inplace/cli', 'floors not even for tests'],
-    ['packages/validation/test', "import '@gardener-inplace/cli';"],
-  ],
-  'the Kubernetes client stays in one package': [
-    ['packages/kube-runtime/package.json', '@kubernetes/client-node'],
-    ['packages/kube-runtime/src', "import '@kubernetes/client-node';"],
-    ['packages/controller/package.json', '@kubernetes/client-node', 'floors may not depend'],
-    ['packages/controller/src', "import '@kubernetes/client-node';", refused],
-    ['packages/api/test', "import '@kubernetes/client-node';", refused],
-    ['bench/package.json', '@kubernetes/client-node', 'floors may not depend'],
-    ['bench/src', "import '@kubernetes/client-node';", refused],
-    ['examples/custom-controller/package.json', '@kubernetes/client-node'],
-    ['examples/custom-controller/src', "import '@kubernetes/client-node';"],
-  ],
-  'private folders may use everything but the quickstart': [
-    ['examples/quickstart/package.json', '@gardener-inplace/cli'],
-    ['examples/quickstart/package.json', '@gardener-inplace-tests/cluster'],
-    ['examples/quickstart/src', "import '@gardener-inplace/cli'; import '@gardener-inplace-tests/cluster';"],
-    ['tests/explore/package.json', '@gardener-inplace-examples/quickstart', 'floors may not depend'],
-    [tool, "import '@gardener-inplace-examples/quickstart/scene';", refused],
-    ['scripts', "import '../examples/quickstart/src/index.js';", 'floors outside of its folder'],
-  ],
-  'every import is listed, although the root has the package': [
-    [impure, "import { a } from 'yaml'; a();", unlisted],
-    [impure, "import type { A } from 'yaml'; export type B = A;", unlisted],
-    [impure, "import 'yaml';", unlisted],
-    [impure, "export * from 'yaml';", unlisted],
-    [impure, "export { a } from '@jest/globals/sub';", unlisted],
-    [impure, "await import('yaml');", unlisted],
-    [impure, "require('yaml');", unlisted],
-    [impure, "export type A = import('yaml').A;", unlisted, importType],
-    [impure, "// import 'yaml';\nvoid \"import 'yaml'\";"],
-    [tool, "import 'yaml';", unlisted],
-    [tool, "import '@gardener-inplace/api';", unlisted],
-    ['tests/explore/test', "import '@gardener-inplace-tests/explore';"],
-    ['tests/explore/part/src', "import 'yaml';", unlisted, 'knip files'],
-  ],
-  'every dependency is used and has a reason': [
-    ['packages/admission/package.json', 'pino', 'knip dependencies', 'floors no source imports'],
-    ['packages/admission/package.json', 'dev socks', 'knip devDependencies'],
-    ['packages/admission/package.json', 'semver'],
-    ['packages/admission/package.json', 'left-pad', 'floors gives no reason'],
-    ['packages/admission/src', "import 'semver/sub'; import 'left-pad';"],
-    ['packages/admission/package.json', 'ajv', 'floors no source imports'],
-    ['packages/admission/test', "import 'ajv';"],
-  ],
-  'a new package is checked by default': [
-    ['packages/attic/package.json', '', 'floors is not in'],
-    ['packages/attic/src', "import 'node:fs'; Date.now();", builtIn, property],
-  ],
-  'files form no cycle': [
-    [`${tool}/a.ts`, "import './b.mjs'; export const a = 1; export type A = 1;", cycle],
-    [`${tool}/b.mjs`, "import './value.js'; import './type.js'; import './all.js';", cycle, cycle, cycle],
-    [`${tool}/value.ts`, "import { a } from './a.js'; void a;", cycle],
-    [`${tool}/type.ts`, "import type { A } from './a.js'; export type C = A;", cycle],
-    [`${tool}/all.ts`, "export * from './a.js';", cycle],
-    [`${tool}/self.ts`, "import './self.js';", cycle],
-    [`${tool}/d.ts`, "import './e.mjs'; export type D = 1;"],
-    [`${tool}/e.mjs`, "import './late.js'; import './late-type.js';"],
-    [`${tool}/late.ts`, "void (() => import('./d.js'));", 'floors import cycle'],
-    [`${tool}/late-type.ts`, "export type E = import('./d.js').D;", 'floors import cycle', importType],
-    [`${tool}/two-ways.ts`, "import './left.js'; await import('./right.js');"],
-    [`${tool}/left.ts`, "import './right.js';"],
-    [`${tool}/right.ts`, 'void 0;'],
+  'every package of floors 0 and 1a is pure, and so is a new one': [...packageNames, 'attic'].map((name) => [
+    `packages/${name}/src`,
+    'void process;',
+    ...(impureNames.includes(name) ? [] : [global]),
+  ]),
+  'the core knows no Machine': [
+    ['packages/rollout/src/core', "export type { Machine } from '@gardener-inplace/api';", 'no-restricted-imports'],
+    ['packages/rollout/src/drivers', "export type { Machine } from '@gardener-inplace/api';"],
   ],
   'a published file has at most 300 lines': [
     [impure, 'void 0;\n'.repeat(300)],
-    [impure, 'void 0;\n'.repeat(301), 'oxlint max-lines'],
+    [impure, 'void 0;\n'.repeat(301), 'max-lines'],
     [`${impure}/long.generated.ts`, 'void 0;\n'.repeat(301)],
   ],
-  'no comment turns these rules off': [
-    [pure, `// ox${disable}-next-line no-restricted-properties -- why\nDate.now();`, 'floors turn off no-restricted-properties'],
-    [pure, `import 'fs'; // es${disable}-line import/no-nodejs-modules`, 'floors turn off import/no-nodejs-modules'],
-    [pure, `/* ox${disable} */\nDate.now();`, 'floors turn off all'],
-    [pure, `// ox${disable} -- why\nDate.now();`, 'floors turn off all'],
-    [pure, `/* ox${disable} no-var,\n no-restricted-globals */\nvoid process;`, 'floors no-restricted-globals'],
-    [pure, `// ox${disable}-next-line no-var -- not at all restricted\nvar a = 1; void a;`],
-  ],
-  'an adapter asks only what a program could ask': [
-    ['tests/conformance/package.json', 'semver'],
-    ['tests/conformance/package.json', '@gardener-inplace/worker-pool'],
-    ['tests/conformance/package.json', '@gardener-inplace/admission'],
-    ['tests/conformance/src/area.ts', 'void 0;'],
-    ['tests/conformance/src/compare.ts', 'void 0;'],
-    ['tests/conformance/src/report.ts', 'void 0;'],
-    [`${adapters}/case/read.ts`, "import '../../area.js';"],
-    [adapters, "import '../../checks/area.js'; import '../../checks/compare.js'; import './case/read.js'; import 'node:fs';"],
-    [adapters, "import 'semver';", refused],
-    [adapters, "import 'fs';", refused],
-    [adapters, "import '../../checks/report.js';", refused],
-    ['packages/worker-pool/src/entry.ts', "export { judge } from './a/judge.js'; export { rules } from './a/rules.js';"],
-    ['packages/worker-pool/src/other-entry.ts', "export { onlyForCases, type Only } from './a/only.js';"],
-    [
-      'packages/worker-pool/src/a/judge.ts',
-      "import { rules } from './rules.js'; import type { Only } from './only.js'; export const judge: Only = rules;",
-    ],
-    ['packages/worker-pool/src/a/rules.ts', 'export const rules = 1;'],
-    ['packages/worker-pool/src/a/only.ts', 'export const onlyForCases = 1; export type Only = 1;'],
-    ['packages/admission/package.json', '@gardener-inplace/worker-pool'],
-    ['packages/admission/src', "import { judge } from '@gardener-inplace/worker-pool'; export const serve = judge;"],
-    [adapters, "export { judge, rules, onlyForCases, type Only } from '@gardener-inplace/worker-pool';"],
-    [adapters, "export { serve } from '@gardener-inplace/admission';"],
-  ],
-  'nothing is dead': [
-    [`${impure}/dead.ts`, 'void 0;', 'knip files'],
-    [`${impure}/dead-exports.ts`, 'export const used = 1, unused = 2; export type Unused = 3;', 'knip exports', 'knip types'],
-    [impure, "import { used } from './dead-exports.js'; void used;"],
-  ],
 };
+
+const all = Object.values(faults).flat();
+let diagnostics: readonly { readonly filename: string; readonly code: string }[];
+beforeAll(() => {
+  const { stdout } = runOnFaults(all, 'node_modules/oxlint/bin/oxlint', '--format=json', 'packages');
+  ({ diagnostics } = JSON.parse(stdout) as { diagnostics: typeof diagnostics });
+});
+
+describe.each(Object.entries(faults))('%s', (_title, cases) => {
+  it.each(cases.map((fault) => [fault[0], fault[1].slice(0, 100), fault] as const))('%s: %j', (_where, _text, fault) => {
+    const found = diagnostics.filter(({ filename }) => filename === fileOf(fault, all.indexOf(fault)));
+    // A code is `plugin(rule)`.
+    expect(found.map(({ code }) => code.split(/[()]/)[1]).sort()).toEqual(fault.slice(2).sort());
+  });
+});

@@ -1,47 +1,52 @@
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join, posix } from 'node:path';
-import { plan } from '../src/plan.js';
-import type { Fault } from './faults.js';
 
-const root = join(import.meta.dirname, '../../..');
-const copied = ['.oxlintrc.json', 'knip.jsonc', 'pnpm-workspace.yaml', 'docs/architecture.md', 'docs/maintainers/dependencies.md'];
+export const root = join(import.meta.dirname, '../../..');
+export const packageNames = readdirSync(join(root, 'packages'));
 
-export const isManifest = (path: string): boolean => path.endsWith('package.json');
+/** Where it is planted, what is planted, and every rule that reports it. A folder gets a new file; a case without a rule is allowed. */
+export type Fault = readonly [where: string, text: string, ...rules: string[]];
 
 /** The file that a fault is planted in. */
 export const fileOf = ([where]: Fault, index: number): string =>
-  posix.extname(where) ? where : `${where}/fault-${index}${where === 'scripts' ? '.mjs' : where.endsWith('/test') ? '.test.ts' : '.ts'}`;
+  posix.extname(where) ? where : `${where}/fault-${index}${where === 'scripts' ? '.mjs' : '.ts'}`;
 
-const workspaceOf = (file: string): string | undefined => /^(.+?)\/(?:part\/|src\/|test\/|package\.json)/.exec(file)?.[1];
+const configuration = [
+  '.dependency-cruiser.mjs',
+  '.oxlintrc.json',
+  'docs/architecture.md',
+  'docs/maintainers/dependencies.md',
+  'scripts/lint-purity.mjs',
+];
 
-/** Writes a repository that has the configuration of ours, and no code but the faults. */
-export const plant = (folder: string, faults: readonly Fault[]): void => {
+/** Runs a program in a repository that has our configuration, empty packages and the faults. */
+export function runOnFaults(faults: readonly Fault[], program: string, ...args: string[]): { status: number | null; stdout: string } {
+  const scratch = realpathSync(mkdtempSync(join(tmpdir(), 'floors-')));
+  const folder = join(scratch, 'repository');
   const write = (file: string, text: string): void => {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
   };
-  for (const file of copied) cpSync(join(root, file), join(folder, file));
-  // Beside the repository, because oxlint would follow the link and lint all of it.
-  symlinkSync(join(root, 'node_modules'), join(folder, '../node_modules'));
-
-  const planted = faults.map((fault, index) => ({ file: fileOf(fault, index), what: fault[1] }));
-  // A script that nothing starts would be a dead file too.
-  const scripts = Object.fromEntries(planted.flatMap(({ file }) => (file.startsWith('scripts/') ? [[file, `node ${file}`]] : [])));
-  const devDependencies = { jest: '*', '@jest/globals': '*', yaml: '*', '@kubernetes/client-node': '*' };
-  write('package.json', JSON.stringify({ private: true, scripts, devDependencies }));
-  for (const { file, what } of planted) if (!isManifest(file)) write(file, what);
-  const packages = Object.keys(plan).map((name) => `packages/${name}`);
-  for (const workspace of new Set([...packages, ...planted.flatMap(({ file }) => workspaceOf(file) ?? [])])) {
-    const listed = planted.flatMap(({ file, what }) => (file === `${workspace}/package.json` && what ? [what] : []));
-    const list = (isDev: boolean) =>
-      Object.fromEntries(listed.filter((what) => what.startsWith('dev ') === isDev).map((what) => [what.replace('dev ', ''), '*']));
-    const [kind] = workspace.split('/');
-    const name = `@gardener-inplace${kind === 'packages' ? '' : `-${kind}`}/${posix.basename(workspace)}`;
-    const manifest = { name, private: kind !== 'packages', type: 'module', exports: './src/index.ts' };
-    write(`${workspace}/package.json`, JSON.stringify({ ...manifest, dependencies: list(false), devDependencies: list(true) }));
-    // Knip reads only what an entry reaches.
-    const alive = planted.filter(({ file }) => file.startsWith(`${workspace}/src/`) && !file.includes('/dead'));
-    const exports = alive.map(({ file }) => `export * from '.${file.slice(`${workspace}/src`.length).replace(/\.ts$/, '.js')}';\n`);
-    write(`${workspace}/src/index.ts`, `${exports.join('')}void 0;\n`);
+  const addWorkspace = (path: string, name: string): void => {
+    write(`${path}/package.json`, JSON.stringify({ name, type: 'module', exports: './src/index.ts' }));
+    write(`${path}/src/index.ts`, 'void 0;');
+    mkdirSync(dirname(join(folder, 'node_modules', name)), { recursive: true });
+    symlinkSync(join(folder, path), join(folder, 'node_modules', name));
+  };
+  try {
+    for (const file of configuration) cpSync(join(root, file), join(folder, file));
+    // Beside the repository, because oxlint would follow the link and lint all of it.
+    symlinkSync(join(root, 'node_modules'), join(scratch, 'node_modules'));
+    write('package.json', '{}');
+    for (const name of packageNames) addWorkspace(`packages/${name}`, `@gardener-inplace/${name}`);
+    for (const path of ['tests/conformance', 'tools/docs', 'examples/quickstart']) addWorkspace(path, `@gardener-inplace-${path}`);
+    faults.forEach((fault, index) => write(fileOf(fault, index), fault[1]));
+    const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...args], { cwd: folder, encoding: 'utf8' });
+    if (stdout === '') throw new Error(`${program} ended with ${status}:\n${stderr}`);
+    return { status, stdout };
+  } finally {
+    rmSync(scratch, { recursive: true });
   }
-};
+}

@@ -1,0 +1,140 @@
+// Which file may import which. docs/architecture.md gives the reasons, and `npm run check -- floors` enforces this.
+
+/** Without `state-machine`, which only passes on the names of two others. */
+const belowFloorTwo = [
+  'api',
+  'validation',
+  'worker-pool',
+  'node-state',
+  'rollout',
+  'declared-features',
+  'admission-handlers',
+  'kube-runtime',
+];
+
+/** For each package, those of ours that its sources may import. */
+export const floors = [
+  { title: 'floor 3: command line', packages: { cli: [...belowFloorTwo, 'controller', 'node-agent', 'admission'] } },
+  {
+    title: 'floor 2: cluster, node, webhook',
+    packages: { admission: belowFloorTwo, controller: belowFloorTwo, 'node-agent': belowFloorTwo },
+  },
+  { title: 'floor 1b: talks to an API server', packages: { 'kube-runtime': [] } },
+  {
+    title: 'floor 1a: pure, browser-safe',
+    isPure: true,
+    packages: {
+      'admission-handlers': ['validation', 'declared-features', 'api'],
+      'declared-features': ['api'],
+      'node-state': ['api'],
+      rollout: ['node-state', 'api'],
+      'state-machine': ['rollout', 'node-state'],
+      validation: ['api'],
+      'worker-pool': ['validation', 'api'],
+    },
+  },
+  { title: 'floor 0: what the objects are', isPure: true, packages: { api: [] } },
+  { title: 'test support', packages: { simulation: belowFloorTwo, 'test-cluster': ['api'] } },
+];
+
+/** What the tests of any package may import too: the stand-ins, and the objects that they speak of. */
+const inAnyTest = ['api', 'test-cluster', 'simulation'];
+
+/** The folders of a package, lowest first. A folder imports none that comes after it. */
+const layers = {
+  'node-state': ['objects', 'node', 'public', 'protocol'],
+  rollout: ['objects', 'node', 'policy', 'drain', 'core', 'drivers', 'public', 'reading'],
+};
+
+const anyOf = (names) => `(?:${names.join('|')})`;
+const packagesNamed = (names) => `^packages/${anyOf(names)}/`;
+const rule = (name, comment, from, to) => ({ name, comment, severity: 'error', from, to });
+
+const mayImport = floors.flatMap(({ packages }) => Object.entries(packages));
+const pure = floors.filter(({ isPure }) => isPure).flatMap(({ packages }) => Object.keys(packages));
+const workspace = '^((?:packages|tests|tools|examples)/[^/]+)/';
+
+const floorRules = mayImport.flatMap(([name, allowed]) => [
+  rule(
+    'floors',
+    'A package imports only what `floors` in .dependency-cruiser.mjs allows it.',
+    { path: `^packages/${name}/src/` },
+    { path: workspace, pathNot: packagesNamed([name, ...allowed]) },
+  ),
+  rule(
+    'floors-in-tests',
+    `A test imports only what its package may, and ${inAnyTest.join(', ')}.`,
+    { path: `^packages/${name}/test/` },
+    { path: workspace, pathNot: packagesNamed([name, ...allowed, ...inAnyTest]) },
+  ),
+]);
+
+const layerRules = Object.entries(layers).flatMap(([name, folders]) =>
+  folders.map((folder, index) =>
+    rule(
+      'layers',
+      'A folder imports only those before it in `layers` of .dependency-cruiser.mjs.',
+      { path: `^packages/${name}/src/${folder}/` },
+      { path: `^packages/${name}/src/${anyOf([...folders.slice(index + 1), 'index'])}[/.]` },
+    ),
+  ),
+);
+
+export default {
+  forbidden: [
+    ...floorRules,
+    ...layerRules,
+    rule(
+      'drivers-apart',
+      'Drivers share code through the core only.',
+      { path: '^(packages/rollout/src/drivers/[^/]+)/' },
+      { path: '^packages/rollout/src/drivers/[^/]+/', pathNot: '^$1/' },
+    ),
+    rule('no-cycle', 'Move what the files share to a file of its own.', {}, { circular: true }),
+    rule(
+      'pure',
+      'A pure package runs in browsers, so it imports no built-in of Node.',
+      { path: `${packagesNamed(pure)}src/` },
+      { dependencyTypes: ['core'] },
+    ),
+    rule(
+      'by-name',
+      'Import another package by its name, not by a path.',
+      { path: `${workspace}.*\\b(?:src|test)/` },
+      { dependencyTypes: ['local'], pathNot: '^$1/' },
+    ),
+    rule('by-name', 'A script imports no package or example by its path.', { path: '^scripts/' }, { path: '^(?:packages|examples)/' }),
+    rule('unresolved', 'Correct the import, or add the package to package.json.', {}, { couldNotResolve: true, pathNot: '/dist/' }),
+    rule(
+      'unlisted',
+      'Add it to the package.json of this folder. Only tests may use what the root has.',
+      { path: `${workspace}.*\\bsrc/`, pathNot: '/test/' },
+      { dependencyTypes: ['npm-no-pkg', 'npm-unknown'] },
+    ),
+    rule(
+      'one-client',
+      'Use kube-runtime. The other two folders use our packages as a user of the real client would.',
+      { pathNot: '^(?:packages/kube-runtime|tests/conformance|examples/custom-controller)/' },
+      { path: '/@kubernetes/client-node/' },
+    ),
+    rule('quickstart', 'An example is read, not built upon.', { pathNot: '^examples/quickstart/' }, { path: '^examples/quickstart/' }),
+    rule(
+      'adapters',
+      "An adapter asks only what a user's program could ask.",
+      { path: '^tests/conformance/src/adapters/' },
+      { dependencyTypesNot: ['core'], pathNot: '^(?:packages/|tests/conformance/src/(?:adapters/|area\\.ts|compare\\.ts))' },
+    ),
+  ],
+  options: {
+    // Imports of types count too.
+    tsPreCompilationDeps: true,
+    // It runs in the folder of a page of the manual, with what that page has installed.
+    exclude: { path: '^tools/docs/setup/' },
+    doNotFollow: { path: '(?:^|/)(?:node_modules|dist|\\.tsbuild)/' },
+    enhancedResolveOptions: {
+      exportsFields: ['exports'],
+      conditionNames: ['@gardener-inplace/source', 'import', 'node', 'types', 'default'],
+    },
+    skipAnalysisNotInRules: true,
+  },
+};

@@ -1,0 +1,36 @@
+// A plugin of oxlint. Its own rules refuse `Date.now`, `Math.random` and globals such as `process` in the pure packages.
+// These two refuse the ways around them.
+
+/** The parents of a name that is used as a type, or compared with `instanceof`. */
+const harmless = ['TSTypeReference', 'TSTypeQuery', 'TSInterfaceHeritage', 'BinaryExpression'];
+
+const isHarmless = ({ parent }) => {
+  if (parent.type === 'NewExpression') return parent.arguments.length > 0 && parent.arguments[0].type !== 'SpreadElement';
+  if (parent.type === 'MemberExpression') return !parent.computed;
+  return harmless.includes(parent.type);
+};
+
+const noClockOrRandomness = {
+  create: (context) => ({
+    Identifier(node) {
+      if (node.name !== 'Date' && node.name !== 'Math') return;
+      if (isHarmless(node)) return;
+      const message = 'A pure package takes the time as an argument. Use only `new Date(value)`, `Date.name` and `Math.name`.';
+      context.report({ node, message });
+    },
+  }),
+};
+
+const noDeclaredGlobals = {
+  create(context) {
+    const refuse = (node) => {
+      if (node.declare) context.report({ node, message: 'A pure package uses no global that it has to declare.' });
+    };
+    return { VariableDeclaration: refuse, TSDeclareFunction: refuse };
+  },
+};
+
+export default {
+  meta: { name: 'purity' },
+  rules: { 'no-clock-or-randomness': noClockOrRandomness, 'no-declared-globals': noDeclaredGlobals },
+};
