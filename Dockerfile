@@ -1,6 +1,10 @@
 # One image for the controller, the webhook, the conductor and the agent's installer: see docs/install.md.
-ARG BUILD_BASE=docker.io/library/node:24-slim
-ARG BASE=docker.io/library/node:24-slim
+ARG BUILD_BASE=build-base
+ARG BASE=base
+
+# The defaults of those two. They are stages, because Dependabot updates an image only where FROM names it.
+FROM --platform=$BUILDPLATFORM docker.io/library/node:24.24.0-slim AS build-base
+FROM docker.io/library/node:24.24.0-slim AS base
 
 # Nothing of the target's platform runs here: the programs are plain JavaScript, and the agent is injected into a released Node.
 FROM --platform=$BUILDPLATFORM ${BUILD_BASE} AS build
@@ -22,6 +26,7 @@ RUN node node_modules/typescript/bin/tsc --build tools/agent-binary \
 # Nothing runs in this stage, so building for another platform needs no emulation.
 FROM ${BASE}
 LABEL org.opencontainers.image.title="gardener-inplace" \
+  org.opencontainers.image.description="In-place node updates: the controller, the webhook, the node agent and kubectl inplace" \
   org.opencontainers.image.licenses="Apache-2.0"
 COPY --from=build /app /app
 COPY LICENSE /app/

@@ -27,6 +27,13 @@ const tested = [...['packages', 'tests', 'tools', 'examples'].flatMap(workspaces
   (folder) => existsSync(join(root, folder, 'test')),
 );
 
+const allFiles = '<rootDir>/test/**/*.test.ts';
+const slowFiles = '<rootDir>/test/**/*.slow.test.ts';
+
+/** `npm test` leaves out the slow files; see docs/maintainers/testing.md. A jest that a test starts chooses for itself. */
+const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[process.env.JEST_LEVEL] ?? [allFiles];
+delete process.env.JEST_LEVEL;
+
 /** Coverage counts sources, and the other flags follow changes to them. */
 const needsSources = process.argv.some((flag) =>
   /^--(coverage|watch|watchAll|onlyChanged|changedSince|findRelatedTests)\b|^-o$/.test(flag),
@@ -46,7 +53,7 @@ const project = (folder) => ({
   ...typeScript,
   displayName: basename(folder),
   rootDir: join(root, folder),
-  testMatch: ['<rootDir>/test/**/*.test.ts'],
+  testMatch,
   testEnvironment: join(root, 'scripts/jest-environment.mjs'),
   setupFiles: [loopbackOnly],
   testEnvironmentOptions: { customExportConditions: ['@gardener-inplace/source', 'node', 'node-addons'] },

@@ -4,3 +4,49 @@ updates:
     directory: /
     schedule:
       interval: monthly
+
+  # The whole workspace, which has one lock file.
+  - package-ecosystem: npm
+    directory: /
+    schedule:
+      interval: weekly
+    cooldown:
+      default-days: 7
+    # The ranges of the published packages stay as wide as they can.
+    versioning-strategy: increase-if-necessary
+    groups:
+      runtime:
+        dependency-type: production
+        update-types: [minor, patch]
+      development:
+        dependency-type: development
+        update-types: [minor, patch]
+    # docs/maintainers/dependencies.md says why these stay behind.
+    ignore:
+      - dependency-name: '@changesets/cli'
+        update-types: [version-update:semver-major]
+      - dependency-name: '@kubernetes/client-node'
+        update-types: [version-update:semver-major]
+      - dependency-name: '@types/node'
+        update-types: [version-update:semver-major]
+      - dependency-name: 'dependency-cruiser'
+        update-types: [version-update:semver-major]
+      - dependency-name: 'https-proxy-agent'
+        update-types: [version-update:semver-major]
+      - dependency-name: 'js-yaml'
+        update-types: [version-update:semver-major]
+      - dependency-name: 'tsup'
+        update-types: [version-update:semver-major]
+      - dependency-name: 'typescript'
+        update-types: [version-update:semver-major]
+      - dependency-name: 'knip'
+        update-types: [version-update:semver-major, version-update:semver-minor]
+
+  - package-ecosystem: docker
+    directory: /
+    schedule:
+      interval: weekly
+    # A new major of Node is a decision; see docs/maintainers/upkeep.md.
+    ignore:
+      - dependency-name: '*'
+        update-types: [version-update:semver-major]

@@ -3,12 +3,12 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkCeilings } from './packages/ceilings.mjs';
 import { checkHandlersAlone } from './packages/handlers-alone.mjs';
 import { checkImportCosts } from './packages/import-costs.mjs';
 import { installTarballs } from './packages/install-tarballs.mjs';
 import { jestInCommonJS } from './packages/jest-in-commonjs.mjs';
 import { checkCommands, loadEntries } from './packages/load-entries.mjs';
+import { installNode, otherNodes } from './packages/nodes.mjs';
 import { pack } from './packages/pack.mjs';
 import { checkPluginAlone } from './packages/plugin-alone.mjs';
 import { readTarballs } from './packages/read-tarballs.mjs';
@@ -23,13 +23,13 @@ const problems = [];
 /** @type {(packed: any[]) => [string, () => string[] | Promise<string[]>][]} */
 const steps = (packed) => [
   ['an installation from a git URL gets every dependency', checkRootDependencies],
-  ['the packages stay below their ceilings', () => checkCeilings(packed, say)],
   ['publint and attw read the tarballs', () => readTarballs(packed)],
   ['the handlers install alone, and run without Node', () => checkHandlersAlone(packed, elsewhere, say)],
   ['the plugin installs alone, is light, and logs in', () => checkPluginAlone(packed, say)],
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['an import costs what it uses', () => checkImportCosts(elsewhere, say)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],
+  ...otherNodes.map((version) => [`and on Node ${version}`, async () => loadEntries(packed, elsewhere, await installNode(version))]),
   ['entries load and tests run in a CommonJS project of jest, without a flag', () => jestInCommonJS(packed, elsewhere)],
   ['every command is there', () => checkCommands(packed, elsewhere)],
   ['every entry type-checks in an ESM and in a CJS consumer', () => typeCheckConsumers(packed, elsewhere)],

@@ -24,8 +24,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          # The oldest supported Node; .ci/run fetches the newer ones.
-          node-version: 20
+          # The Node of the image and of the agent's executable.
+          node-version: 24
           package-manager-cache: false
       - name: Cache the control plane and Gardener's programs
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
@@ -40,3 +40,19 @@ jobs:
           name: logs
           path: .cache/logs
           include-hidden-files: true
+
+  oldest-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          # Written by `npm run generate`.
+          node-version: '20.19'
+          package-manager-cache: false
+      - run: npm run test:all

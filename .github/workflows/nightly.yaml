@@ -35,6 +35,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 24
           package-manager-cache: false
-      - run: npm run agent-node -- --check
+      - run: npm run upkeep -- agent-node --check

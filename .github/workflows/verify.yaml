@@ -30,7 +30,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 24
           package-manager-cache: false
       - name: Cache the control plane and Gardener's programs
         uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
@@ -38,6 +38,15 @@ jobs:
           path: ~/.cache/gardener-inplace
           key: go-programs-${{ runner.arch }}-${{ hashFiles('tests/**/go.sum', 'tests/**/*.go') }}-${{ inputs.suite }}
           restore-keys: go-programs-${{ runner.arch }}-${{ hashFiles('tests/**/go.sum', 'tests/**/*.go') }}
+      - name: Install micromamba, with which the suites fetch Helm
+        run: |
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
+          echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
+      - name: Install the registry of the release rehearsal
+        if: inputs.suite == 'release'
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends docker-registry
       - run: npm run verify -- "$SUITE" ${{ inputs.all && '--all' || '' }}
       - name: Keep the logs of a failure
         if: failure() || cancelled()

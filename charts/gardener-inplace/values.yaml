@@ -1,6 +1,7 @@
 # README.md explains each value.
 
-# Required. It has no default here, because it may also be one string, and Helm cannot replace a map by a string.
+# Default: the image of the same release. The chart in a clone has none, so it is required there.
+# It is not written out, because it may also be one string, and Helm cannot replace a map by a string.
 # image:
 #   repository: registry.example/gardener-inplace
 #   tag: '0.1.0'

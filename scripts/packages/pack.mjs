@@ -29,7 +29,7 @@ export const withDependencies = (packages) => {
 };
 
 /** npx takes thirty times as long to find pnpm as pnpm takes to pack, so its answer is kept. */
-const findPnpm = async () => {
+export const findPnpm = async () => {
   const { packageManager } = readJson(inRoot('package.json'));
   const note = inRoot('.cache', `${packageManager}.path`);
   const known = existsSync(note) ? readFileSync(note, 'utf8') : '';

@@ -1,4 +1,4 @@
-// `npm run release:publish -- [flags of npm publish]`: publishes the versions that npm does not have yet, and tags each.
+// `node scripts/release/publish.mjs [flags of npm publish]`: publishes the versions that npm does not have yet, and tags each.
 // pnpm packs, which replaces `workspace:` ranges. npm publishes: `changeset publish` would call pnpm, and pass on no --provenance.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,8 @@ import { build } from '../stages/build.mjs';
 import { readJson, root, workspacesIn } from '../stages/root.mjs';
 import { run } from '../stages/stage.mjs';
 import { addressFields, withAbsoluteLinks } from './address.mjs';
+import { readSettings } from './settings.mjs';
+import { requireVersions } from './versions.mjs';
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
 const releaseOf = ({ name, manifest }) => `${name}@${manifest.version}`;
@@ -35,8 +37,16 @@ const unpackWithAddress = ({ folder, tarball }, target, repository) => {
   writeFileSync(readme, withAbsoluteLinks(readFileSync(readme, 'utf8'), place));
 };
 
-const repository = process.env.GITHUB_REPOSITORY ?? '';
-if (!/^[\w.-]+\/[\w.-]+$/.test(repository)) fail('Set GITHUB_REPOSITORY to OWNER/NAME: the published packages link to it.');
+const readRepository = () => {
+  try {
+    requireVersions();
+    return readSettings(process.env).repository;
+  } catch (error) {
+    return fail(error.message);
+  }
+};
+
+const repository = readRepository();
 if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) process.exit(1);
 
 // Dependencies go first, so that a release that fails halfway leaves no package that cannot be installed.
@@ -45,8 +55,7 @@ const onNpm = await Promise.all(all.map(isOnNpm));
 const pending = all.filter((_, index) => !onNpm[index]);
 const scratch = mkdtempSync(join(tmpdir(), 'gardener-inplace-publish-'));
 process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
-const flags = process.argv.slice(2).filter((arg) => arg !== '--');
-// `npm run release:publish --dry-run`, without `--`, passes the flag in the environment.
+const flags = process.argv.slice(2);
 const isDryRun = flags.includes('--dry-run') || process.env.npm_config_dry_run === 'true';
 for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
   unpackWithAddress(pkg, join(scratch, pkg.folder), repository);

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { published } from '../packages/pack.mjs';
 import { readJson } from '../stages/root.mjs';
 import { commitAll, runIn, scope, withNpm, writeFiles } from './sandbox.mjs';
+import { chartFolder, programs } from './versions.mjs';
 
 const manifestIn = (repository, folder) => readJson(join(repository, 'packages', folder, 'package.json'));
 
@@ -29,8 +30,7 @@ export const changelogEntry = (repository, folder) =>
 
 /** @param {Sandbox} sandbox */
 export const version = async ({ repository }) => {
-  await runIn(repository, ['pnpm', 'install', '--frozen-lockfile']);
-  await runIn(repository, ['pnpm', 'run', 'release:version']);
+  await runIn(repository, ['npm', 'run', 'release:version']);
   for (const { folder, name, manifest } of published()) {
     if (manifest.version === '0.0.0') assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
     assert.notEqual(changelogEntry(repository, folder), '', `${name} has no changelog entry for its version`);
@@ -41,7 +41,7 @@ export const version = async ({ repository }) => {
 
 /** The workflow's command, in the workflow's environment. It lacks --provenance, which would write to Sigstore's public log. */
 const publishAsWorkflow = async (repository, registry, major) =>
-  runIn(repository, ['npm', 'run', 'release:publish'], {
+  runIn(repository, ['node', 'scripts/release/publish.mjs'], {
     ...(await withNpm(major)),
     GITHUB_ACTIONS: 'true',
     GITHUB_REPOSITORY: 'example/rehearsal',
@@ -68,21 +68,23 @@ export const publish = async ({ repository, registry, npmrc }) => {
 };
 
 /**
- * A fix to a package in the middle of the graph must release neither its dependencies nor its dependents, but the plugin, which contains it.
+ * A fix to a package in the middle of the graph must release neither its dependencies nor its dependents, but the programs, which contain it.
  * @param {Sandbox} sandbox
  */
 export const publishFix = async ({ repository, registry, project }) => {
   const name = `${scope}/validation`;
   const before = await releasesIn(registry);
-  const next = ['validation', 'cli'].map(
+  const next = ['validation', ...programs].map(
     (folder) => `${scope}/${folder}@${manifestIn(repository, folder).version.replace(/\d+$/, (patch) => String(Number(patch) + 1))}`,
   );
   appendFileSync(join(repository, 'packages/validation/src/index.ts'), "export const rehearsal = 'fixed';\n");
   writeFiles(repository, { '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n` });
   await commitAll(repository, 'Fix validation');
-  await runIn(repository, ['pnpm', 'run', 'release:version']);
+  await runIn(repository, ['npm', 'run', 'release:version']);
   await publishAsWorkflow(repository, registry, 12);
   assert.deepEqual(await releasesIn(registry), sorted([...before, ...next]));
+  const { version: fixed } = manifestIn(repository, 'cli');
+  assert.ok(readFileSync(join(repository, chartFolder, 'Chart.yaml'), 'utf8').includes(`\nversion: ${fixed}\nappVersion: '${fixed}'\n`));
 
   const user = project('after-fix');
   await runIn(user, ['npm', 'install', '--prefer-online', `${scope}/worker-pool`]);

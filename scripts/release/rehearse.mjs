@@ -1,5 +1,7 @@
-import { install } from '../stages/install.mjs';
+import { parseArgs } from 'node:util';
+import { build } from '../stages/build.mjs';
 import { stage } from '../stages/stage.mjs';
+import { publishImageAndChart } from './image-and-chart.mjs';
 import { installByName, installFromGit, installFromClone, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
 import { mixes } from './mixed-pools.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
@@ -7,10 +9,11 @@ import { mixWith, previousReleases, rollBackTo } from './rollback.mjs';
 import { createSandbox, support } from './sandbox.mjs';
 import { clientNode2, jest, oldestTypeScript, vite, vitest } from './toolchains.mjs';
 
-const usage = `Usage: pnpm release:rehearse [--all] [--keep]
+const usage = `Usage: npm run check -- release [--all] [--only TEXT] [--keep]
 
-Releases a copy of the working tree to a temporary registry on loopback, and tries the result as a user.
+Releases a copy of the working tree to temporary registries on loopback, and tries the result as a user.
   --all   also try pnpm, yarn, Vite, jest, vitest, the oldest TypeScript and client-node 2; run this before a release
+  --only  run the steps with this text in their title, and those that they build on
   --keep  keep the temporary folder`;
 
 const noHistory = 'this clone lacks the previous release; run `git fetch --unshallow --tags`';
@@ -41,6 +44,7 @@ const stepsFor = (all, previous) => [
   { title: 'npm run pack, and its install line', run: installTarballs },
   { title: 'versions and changelogs', run: version, isEssential: true },
   { title: 'publish without a token', run: publish, isEssential: true },
+  { title: 'the image, the SBOM and the chart', run: publishImageAndChart },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },
   { title: 'the quickstart on the published packages', run: quickstartFromRegistry },
   ...previous.map((revision) => stepWith(revision, 'it finishes a rollout of Machines', rollBackTo(revision))),
@@ -54,27 +58,39 @@ const reportFailure = (error) => {
   return 1;
 };
 
+const readOptions = (args) => {
+  const flag = { type: 'boolean', default: false };
+  try {
+    return parseArgs({ args, options: { all: flag, keep: flag, help: flag, only: { type: 'string', default: '' } } }).values;
+  } catch (error) {
+    console.log(error.message);
+    return undefined;
+  }
+};
+
 /**
- * The command `release:rehearse`; docs/maintainers/releasing.md explains it.
+ * The command `npm run check -- release`; docs/maintainers/releasing.md explains it.
  * @param {string[]} args
  */
 export const rehearse = async (args) => {
-  const other = args.find((arg) => arg !== '--all' && arg !== '--keep');
-  if (other !== undefined) {
-    console.log(other === '--help' ? usage : `Unknown argument "${other}".\n${usage}`);
-    return other === '--help' ? 0 : 1;
+  const options = readOptions(args);
+  if (options === undefined || options.help) {
+    console.log(usage);
+    return options === undefined ? 1 : 0;
   }
-  const [all, keep] = [args.includes('--all'), args.includes('--keep')];
+  const { all, keep, only } = options;
   const previous = await previousReleases();
   if (all && previous.includes(undefined)) return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
-  if ((await stage('install', install)) !== 0) return 1;
+  const known = stepsFor(all, previous);
+  if (!known.some(({ title }) => title.includes(only))) return reportFailure(new Error(`No step has "${only}" in its title.`));
+  const steps = known.filter(({ title, isEssential }) => isEssential || title.includes(only));
+  if ((await build({ projects: ['tests/suites'] })) !== 0) return 1;
 
   // Exiting, unlike dying from the signal, removes the temporary folder.
   process.once('SIGINT', () => process.exit(130)).once('SIGTERM', () => process.exit(143));
   console.log('Copying the repository and starting a registry.');
   const sandbox = await createSandbox({ keep });
   if (keep) console.log(`The files are in ${sandbox.folder}`);
-  const steps = stepsFor(all, previous);
   const counts = { passed: 0, failed: 0 };
   for (const { title, run, isEssential, skip } of steps) {
     if (skip !== undefined) {

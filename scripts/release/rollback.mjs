@@ -13,7 +13,7 @@ import { rollOutMixed } from './mixed-pools.mjs';
 import { changelogEntry } from './publishing.mjs';
 import { runIn, scope, writeFiles } from './sandbox.mjs';
 
-/** These stand in for the previous release until there is one, oldest first. They are also baselines of `pnpm api`. */
+/** These stand in for the previous release until there is one, oldest first. They are also baselines of `npm run check -- api`. */
 const beforeFirstRelease = [
   '1330c7a4ea57332a7456c0b007bd05e8bbde76d6',
   '19d03a028f167bf30e3257c5b6edaf03b7258dbd',

@@ -1,13 +1,14 @@
 import { rehearse } from '../release/rehearse.mjs';
-import { test } from './test.mjs';
 import { withLogs } from '../suites/logs.mjs';
 import { verify } from '../suites/verify.mjs';
 import { build } from './build.mjs';
+import { checks } from './checks.mjs';
 import { generate } from './generate.mjs';
 import { jestFlags } from './jest.mjs';
 import { packCommand } from './pack.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
+import { test, testAll } from './test.mjs';
 
 /** These start clusters. If they fail, the ends of the programs' logs are printed. */
 const withClusters = ['e2e', 'interop', 'server-conformance', 'docs'];
@@ -17,56 +18,79 @@ const launch = (name, file, args, quiet = false, flags = []) => {
   return stage(name, () => (withClusters.includes(name) ? withLogs(name, run) : run({})), reporterTo(quiet ? 'stderr' : 'stdout'));
 };
 
-/** Prepares, then hands over to the program; its output and its exit code are the command's. */
+/** Builds a folder, then hands over to its program; its output and its exit code are the command's. */
 const program =
-  (name, { file, parts, quiet = false }) =>
-  async (args) => {
-    const prepared = await build({ projects: parts, quiet });
-    if (prepared !== 0) return prepared;
-    return launch(name, file, args, quiet);
-  };
-
-const script = (name, file) => async (args) => {
-  const prepared = await build({ types: true });
-  return prepared === 0 ? launch(name, file, args) : prepared;
-};
+  (name, folder, { file = 'main.js', quiet = false } = {}) =>
+  async (args) =>
+    (await build({ projects: [folder], quiet })) || launch(name, `${folder}/dist/${file}`, args, quiet);
 
 /** A jest project of tests/suites. */
 const suite = (name) => async (args) =>
   (await build({ projects: ['tests/suites'] })) || launch(name, 'tests/suites/dist/main.js', [name, ...args], false, jestFlags);
 
-const upkeep = (name) => (args) => program(name, { file: 'tools/upkeep/dist/main.js', parts: ['tools/upkeep'] })([name, ...args]);
+const afterBuild = (name, run) => async (args) => (await build({ types: true })) || stage(name, () => run(args));
+
+const agentBinary = program('agent-binary', 'tools/agent-binary');
+
+const docs = async (args) =>
+  (await build({ projects: ['tools/docs', ...workspacesIn('packages')], types: true })) ||
+  (args.includes('--form') ? 0 : await agentBinary([])) ||
+  launch('docs', 'tools/docs/dist/main.js', args);
+
+/** What `npm run check` can run. */
+const singles = {
+  ...Object.fromEntries(Object.entries(checks).map(([name, { about, run }]) => [name, { about, run: afterBuild(name, run) }])),
+  docs: { about: 'the form of every page, and the blocks of the manual', run: docs },
+  explore: { about: 'the invariants, in every state of small pools', run: program('explore', 'tests/explore') },
+  oracle: { about: "our answers against those of upstream's Go libraries", run: program('oracle', 'tests/oracle') },
+  'server-conformance': { about: 'test-cluster against a real kube-apiserver', run: suite('server-conformance') },
+  'agent-crashes': { about: 'the node agent, killed at every step', run: suite('agent-crashes') },
+  'node-matrix': {
+    about: 'all tests of jest, on the other supported versions of Node',
+    run: afterBuild('node-matrix', () => node([inRoot('scripts/node-matrix.mjs')])),
+  },
+  release: { about: 'a rehearsal of a release, with registries on loopback', run: rehearse },
+};
+
+const checkUsage = `Usage: npm run check -- NAME [ARGUMENTS]
+
+Builds, then runs one check:
+${Object.entries(singles)
+  .map(([name, { about }]) => `  ${name.padEnd(20)}${about}`)
+  .join('\n')}`;
+
+const check = async ([name = '', ...args]) => {
+  if (Object.hasOwn(singles, name)) return singles[name].run(args);
+  if (name === '--help') {
+    console.log(checkUsage);
+    return 0;
+  }
+  console.error(`${name === '' ? 'Name a check.' : `Unknown check "${name}".`}\n${checkUsage}`);
+  return 1;
+};
+
+const upkeep = (args) =>
+  args[0] === 'picture'
+    ? program('picture', 'tests/suites', { file: 'browser/picture.js' })(args.slice(1))
+    : program('upkeep', 'tools/upkeep')(args);
 
 export const commands = {
-  start: program('start', { file: 'examples/quickstart/dist/main.js', parts: ['examples/quickstart'] }),
-  test,
-  verify: (args) => verify(args, () => build({ types: true })),
+  start: program('start', 'examples/quickstart'),
   build: () => build({ types: true }),
   generate,
-  conformance: program('conformance', { file: 'tests/conformance/dist/main.js', parts: ['tests/conformance'], quiet: true }),
-  bench: program('bench', { file: 'tests/bench/dist/main.js', parts: ['tests/bench'], quiet: true }),
-  browser: suite('browser'),
-  picture: program('picture', { file: 'tests/suites/dist/browser/picture.js', parts: ['tests/suites'] }),
-  explore: program('explore', { file: 'tests/explore/dist/main.js', parts: ['tests/explore'] }),
-  oracle: program('oracle', { file: 'tests/oracle/dist/main.js', parts: ['tests/oracle'] }),
-  'agent-binary': program('agent-binary', { file: 'tools/agent-binary/dist/main.js', parts: ['tools/agent-binary'] }),
-  'agent-crashes': suite('agent-crashes'),
-  'server-conformance': suite('server-conformance'),
-  api: program('api', { file: 'tools/public-api/dist/main.js', parts: ['tools/public-api'] }),
-  interop: suite('interop'),
+  test,
+  'test:all': testAll,
+  check,
+  verify: (args) => verify(args, () => build({ types: true })),
   e2e: suite('e2e'),
-  'control-plane': program('control-plane', { file: 'tests/cluster/control-plane/dist/main.js', parts: ['tests/cluster/control-plane'] }),
-  playground: program('playground', { file: 'examples/playground/dist/main.js', parts: ['examples/playground'] }),
-  dashboard: program('dashboard', { file: 'examples/dashboard/dist/main.js', parts: ['examples/dashboard'] }),
-  docs: async (args) =>
-    (await build({ projects: ['tools/docs', ...workspacesIn('packages')], types: true })) ||
-    (args.includes('--form') ? 0 : await commands['agent-binary']([])) ||
-    launch('docs', 'tools/docs/dist/main.js', args),
-  'node-matrix': script('node-matrix', 'scripts/node-matrix.mjs'),
-  'release:rehearse': rehearse,
-  'agent-node': upkeep('agent-node'),
-  kubernetes: upkeep('kubernetes'),
-  gardener: upkeep('gardener'),
-  support: upkeep('support'),
+  interop: suite('interop'),
+  browser: suite('browser'),
+  conformance: program('conformance', 'tests/conformance', { quiet: true }),
+  bench: program('bench', 'tests/bench', { quiet: true }),
+  'control-plane': program('control-plane', 'tests/cluster/control-plane'),
+  playground: program('playground', 'examples/playground'),
+  dashboard: program('dashboard', 'examples/dashboard'),
+  'agent-binary': agentBinary,
   pack: packCommand,
+  upkeep,
 };

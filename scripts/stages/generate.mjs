@@ -9,12 +9,13 @@ const floors = 'tools/floors';
 
 const run = (group, flags) => node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags]);
 
+/** With `--check`, the package graph is left to the check of the floors. */
 const pages = async (flags) => {
-  const code = await run('pages', flags);
-  return (await node([inRoot(floors, 'dist/main.js'), flags[0] ?? '--graph'])) || code;
+  const drawing = flags.length === 0 ? node([...shortRunFlags, inRoot(floors, 'dist/main.js'), '--draw']) : 0;
+  return Math.max(...(await Promise.all([run('pages', flags), drawing])));
 };
 
-/** `npm run generate -- --check`, where everything is built already. The check of the floors compares their graph. */
+/** `npm run generate -- --check`, where everything is built already. */
 export const checkGenerated = async () => Math.max(await run('sources', ['--check']), await run('pages', ['--check']));
 
 /** Types are checked by the build that follows: until the sources are written, the packages may not compile. */

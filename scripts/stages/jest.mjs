@@ -17,15 +17,18 @@ const readCounts = () => {
 };
 
 /**
- * Runs jest with the Node given.
+ * @param {string[]} args
+ * @param {{ node?: string, level?: 'quick' | 'slow' }} options the program of Node, and which files to run; by default, all
  * @returns {Promise<{ code: number, passed: number, failed: number, skipped: number }>} never without a failure where jest
  *   failed
  */
-export const jest = async (args = [], { node = process.execPath } = {}) => {
+export const jest = async (args = [], { node = process.execPath, level = '' } = {}) => {
   mkdirSync(inRoot('.cache'), { recursive: true });
   rmSync(file, { force: true });
   const code = await run(node, [...jestFlags, inRoot('node_modules/jest/bin/jest.js'), ...args], {
-    env: { JEST_COUNTS: file },
+    env: { JEST_COUNTS: file, JEST_LEVEL: level },
+    // Watch mode reads keys.
+    stdio: args.some((arg) => arg.startsWith('--watch')) ? 'inherit' : undefined,
   });
   const counts = readCounts();
   rmSync(file, { force: true });

@@ -1,54 +1,60 @@
-import { execute } from '../packages/execute.mjs';
+// `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that one run shows all there is to mend.
 import { build } from './build.mjs';
-import { checkGenerated } from './generate.mjs';
+import { checks } from './checks.mjs';
 import { jest } from './jest.mjs';
-import { inRoot } from './root.mjs';
-import { node, stage } from './stage.mjs';
-import { shortRunFlags } from './v8-flags.mjs';
+import { stage } from './stage.mjs';
 
-const bin = (name) => inRoot('node_modules', name);
-const script = (name) => node([inRoot('scripts', name)]);
+const quickChecks = Object.keys(checks).filter((name) => checks[name].isQuick);
+const otherChecks = Object.keys(checks).filter((name) => !checks[name].isQuick);
 
-const checks = [
-  ['format', () => node([bin('oxfmt/bin/oxfmt'), '--check', '.'])],
-  ['lint', () => node([bin('oxlint/bin/oxlint')])],
-  ['floors', () => node([...shortRunFlags, inRoot('tools/floors/dist/main.js')])],
-  ['knip', () => node([...shortRunFlags, bin('knip/bin/knip.js'), '--no-progress'])],
-  ['generated files', checkGenerated],
-  ['public API', () => node([...shortRunFlags, inRoot('tools/public-api/dist/main.js')])],
-  ['leaks', () => script('check-leaks.mjs')],
-  ['references', () => script('check-references.mjs')],
+const realPrograms = 'Suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
+const leftOutOfQuick = [
+  `Left out: the files named *.slow.test.ts, and the checks ${otherChecks.join(', ')}.`,
+  'Run everything with `npm run test:all`, some tests with `npm test -- PATTERN`, or one check with `npm run check -- NAME`.',
+  realPrograms,
 ];
 
-/** Starts at once, beside the other checks: it mostly waits for npm. The stage prints its output later, in one piece. */
-const startPackageCheck = () => {
-  const checked = execute(process.execPath, [...shortRunFlags, inRoot('scripts/check-packages.mjs')]);
-  return async () => {
-    const { ok, stdout, stderr } = await checked;
-    process.stdout.write(stdout + stderr);
-    return ok ? 0 : 1;
-  };
-};
-
 /**
- * Builds and runs the checks; every one of them even when an earlier one fails, so that one run shows all there is to
- * mend. The last line counts tests; a check other than jest that fails adds one failure.
+ * The last line counts tests; a check other than jest that fails adds one failure.
+ * @param {{ names: string[], jestArgs: string[], level?: 'quick' | 'slow', notes?: string[] }} plan without a level, jest has all files
  * @returns {Promise<number>} the exit code of the first stage that failed
  */
-export const test = async (jestArgs) => {
+const runTests = async ({ names, jestArgs, level, notes = [] }) => {
   const tests = { passed: 0, failed: 0, skipped: 0 };
   const jestStage = async () => {
-    const { code, ...counts } = await jest(jestArgs);
+    const { code, ...counts } = await jest(jestArgs, { level });
     Object.assign(tests, counts);
     return code;
   };
-  const codes = [['build', await build({ types: true })]];
-  const isBuilt = codes[0][1] === 0;
-  const stages = isBuilt ? [...checks, ['packages', startPackageCheck()], ['jest', jestStage]] : [];
-  for (const [title, work] of stages) codes.push([title, await stage(title, work)]);
+  const built = await build({ types: true });
+  const codes = [['build', built]];
+  const stages = [...names.map((name) => [name, () => checks[name].run()]), ['jest', jestStage]];
+  for (const [title, work] of built === 0 ? stages : []) codes.push([title, await stage(title, work)]);
+
   const failures = codes.filter(([, code]) => code !== 0);
-  if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   const others = failures.filter(([title]) => title !== 'jest').length;
+  for (const note of built === 0 ? notes : []) console.log(note);
+  if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   console.log(`${tests.passed} passed, ${tests.failed + others} failed, ${tests.skipped} skipped`);
   return failures[0]?.[1] ?? 0;
+};
+
+/** @param {string[]} args for jest. With any, only jest runs, and it also finds the slow files. */
+export const test = (args) =>
+  runTests(args.length > 0 ? { names: [], jestArgs: args } : { names: quickChecks, jestArgs: [], level: 'quick', notes: leftOutOfQuick });
+
+const usage = `Usage: npm run test:all [-- --rest]
+
+Runs every check and every test of jest.
+  --rest  run only what npm test leaves out`;
+
+/** @param {string[]} args */
+export const testAll = async (args) => {
+  const other = args.find((arg) => arg !== '--rest');
+  if (other !== undefined) {
+    console.log(other === '--help' ? usage : `Unknown argument "${other}".\n${usage}`);
+    return other === '--help' ? 0 : 1;
+  }
+  if (args.includes('--rest')) return runTests({ names: otherChecks, jestArgs: [], level: 'slow' });
+  return runTests({ names: Object.keys(checks), jestArgs: [], notes: [realPrograms] });
 };

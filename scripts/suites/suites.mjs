@@ -1,4 +1,4 @@
-// The suites of `npm run verify`: everything that `.ci/run` leaves out. CONTRIBUTING.md and the workflows are checked against this list.
+// The suites of `npm run verify`: everything that `.ci/run` leaves out. tests/README.md and the workflows are checked against this list.
 
 /**
  * @typedef {import('./run-stages.mjs').Stage} Stage
@@ -11,6 +11,7 @@
  * @property {number} [limit] in minutes, if it needs more than the usual
  * @property {Stage['needs']} [needs]
  * @property {readonly Stage[]} [builds] what is built once per machine, outside the suite's time
+ * @property {true} [isTiming] it measures, so publishing does not wait for it
  * @property {string} [notOnGitHub] what it needs that GitHub's runners lack
  */
 
@@ -61,8 +62,8 @@ export const suites = [
   {
     name: 'agent-crashes',
     after: 'the steps or the journal of `node-agent`',
-    command: 'npm run agent-crashes',
-    long: 'npm run agent-crashes -- --all',
+    command: 'npm run check -- agent-crashes',
+    long: 'npm run check -- agent-crashes --all',
   },
   {
     name: 'interop',
@@ -75,7 +76,7 @@ export const suites = [
   {
     name: 'server-conformance',
     after: '`kube-runtime`, `test-cluster`, the CRDs of `api`',
-    command: 'npm run server-conformance',
+    command: 'npm run check -- server-conformance',
     builds: [controlPlane],
   },
   {
@@ -87,34 +88,43 @@ export const suites = [
   {
     name: 'manual',
     after: 'docs/{install,webhook,operate}.md, metrics, alerts',
-    command: 'npm run docs -- --only real-cluster',
+    command: 'npm run check -- docs --only real-cluster',
     builds: [controlPlane],
   },
   {
     name: 'explore',
     after: '`node-state`, `rollout`',
-    command: 'npm run explore',
+    command: 'npm run check -- explore',
     limit: 35,
   },
   {
     name: 'oracle',
     after: '`validation`, `declared-features`',
-    command: 'npm run oracle',
+    command: 'npm run check -- oracle',
     needs: 'Go',
     builds: [controlPlane, gardener],
   },
   {
     name: 'release',
-    after: 'packaging, dependencies, stored data',
-    command: 'npm run release:rehearse',
-    long: 'npm run release:rehearse -- --all',
+    after: 'packaging, dependencies, stored data, image, chart',
+    command: 'npm run check -- release',
+    long: 'npm run check -- release --all',
+    limit: 40,
+    builds: [controlPlane],
   },
-  { name: 'newer-node', after: "code that uses Node's built-ins, dependencies", command: 'npm run node-matrix', needs: 'upstream' },
+  {
+    name: 'newer-node',
+    after: "code that uses Node's built-ins, dependencies",
+    command: 'npm run check -- node-matrix',
+    limit: 60,
+    needs: 'upstream',
+  },
   {
     name: 'bench',
     after: 'code on a hot path: plans, informers, filters',
     command: 'npm run bench -- --smoke',
     long: 'npm run bench',
+    isTiming: true,
     needs: 'Go',
   },
 ];

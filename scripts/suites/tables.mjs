@@ -1,6 +1,6 @@
 // The stages of `.ci/run` and the suites of `verify`, as `npm run generate` writes them into the pages and the workflows.
 import { readFileSync } from 'node:fs';
-import { inRoot } from '../stages/root.mjs';
+import { inRoot, readJson } from '../stages/root.mjs';
 import { parseStages } from './ci-stages.mjs';
 import { suites } from './suites.mjs';
 
@@ -22,12 +22,20 @@ const suiteTable = table(
     return [`\`${name}\``, after, needed, long === undefined ? '' : 'yes'];
   }),
 );
-const matrix = suites.flatMap(({ name, notOnGitHub }) => (notOnGitHub === undefined ? name : [])).join(', ');
+const onGitHub = suites.filter(({ notOnGitHub }) => notOnGitHub === undefined);
+const beforePublishing = onGitHub.filter(({ isTiming }) => !isTiming);
+/** @param {readonly import('./suites.mjs').Suite[]} chosen */
+const matrixOf = (chosen) => chosen.map(({ name }) => name).join(', ');
 const matrixPlace = /(?<=\n +suite: \[).*(?=\])/;
 
 export const outputs = [
   { path: 'docs/maintainers/testing.md', place: betweenMarkers('stages'), text: stageTable },
-  { path: 'CONTRIBUTING.md', place: betweenMarkers('suites'), text: suiteTable },
-  { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: matrix },
-  { path: '.github/workflows/release.yaml', place: matrixPlace, text: matrix },
+  { path: 'tests/README.md', place: betweenMarkers('suites'), text: suiteTable },
+  { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: matrixOf(onGitHub) },
+  { path: '.github/workflows/release.yaml', place: matrixPlace, text: matrixOf(beforePublishing) },
+  {
+    path: '.github/workflows/ci.yaml',
+    place: /(?<=generate`\.\n +node-version: ').*(?=')/,
+    text: readJson(inRoot('tools/upkeep/support.json')).oldestNode,
+  },
 ];

@@ -43,7 +43,7 @@ describe('verify', () => {
       'build Kubernetes, 40 min: npm run control-plane',
       'build Gardener, 40 min: npm run interop -- --build',
       'interop, 20 min: npm run interop',
-      'server-conformance, 20 min: npm run server-conformance',
+      'server-conformance, 20 min: npm run check -- server-conformance',
     ]);
   });
 
@@ -55,7 +55,7 @@ describe('verify', () => {
     ['after --', ['bench', 'explore', '--all'], {}],
     ['that npm has taken for its own', ['bench', 'explore'], { npm_config_all: 'true' }],
   ])('runs the long forms for an --all %s', (_, args, env) => {
-    expect(plan(args, env)).toEqual(['explore, 35 min: npm run explore', 'bench, 120 min: npm run bench']);
+    expect(plan(args, env)).toEqual(['explore, 35 min: npm run check -- explore', 'bench, 120 min: npm run bench']);
   });
 
   it.each([

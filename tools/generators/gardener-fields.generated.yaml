@@ -1,6 +1,6 @@
 # Field names and types of Gardener v1.113.0, v1.125.0, v1.155.2, from its OpenAPI definitions and CRDs.
 # Source: https://github.com/gardener/gardener, by SAP SE and the Gardener contributors, Apache-2.0.
-# Recorded by `npm run gardener -- VERSION`; do not edit. "*" stands for the keys of a map.
+# Recorded by `npm run upkeep -- gardener VERSION`; do not edit. "*" stands for the keys of a map.
 CloudProfile:
   apiVersion: string
   kind: string

@@ -3,12 +3,17 @@
 chart lacks.
 */}}
 
+{{/* The published chart has its image in annotations. The one in the repository has none, so the value is required there. */}}
 {{- define "gardener-inplace.image" -}}
-{{- $image := .Values.image | default "" }}
+{{- $repository := index .Chart.Annotations "inplace.gardener.cloud/image-repository" }}
+{{- $image := .Values.image | default dict }}
 {{- $policy := .Values.imagePullPolicy }}
 {{- if kindIs "map" $image }}
 {{- $policy = $image.pullPolicy | default $policy }}
-{{- $name := required "image.repository is required" $image.repository }}
+{{- if not (or $image.repository $image.tag $image.digest) }}
+{{- $image = dict "tag" .Chart.AppVersion "digest" (index .Chart.Annotations "inplace.gardener.cloud/image-digest") }}
+{{- end }}
+{{- $name := required "image.repository is required: build the Dockerfile, push the image, and set image.repository and image.tag" ($image.repository | default $repository) }}
 {{- if kindIs "float64" $image.tag }}
 {{- fail "image.tag was read as a number, which may have changed it: put it in quotes" }}
 {{- end }}
@@ -17,7 +22,7 @@ chart lacks.
 {{- end }}
 {{- $image = join "@" (compact (list $name $image.digest)) }}
 {{- end -}}
-image: {{ required "image is required: build the Dockerfile, push the image, and set image.repository and image.tag" $image | quote }}
+image: {{ quote $image }}
 {{- with $policy }}
 imagePullPolicy: {{ . }}
 {{- end }}

@@ -20,7 +20,7 @@ import { installedSize, lightnessRows, validateStart } from './plugin/lightness.
 import { downloadedBytes, readRows, serverMemory } from './plugin/reads.js';
 import type { Row } from './row.js';
 
-const usage = `usage: pnpm bench [--json] [--smoke] [--only TEXT]
+const usage = `usage: npm run bench -- [--json] [--smoke] [--only TEXT]
 
   --json   one object a line
   --smoke  a short run

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { conformance } from './report.js';
 
-const usage = `usage: pnpm conformance AREA FILE [--only area,…] [--supported]
+const usage = `usage: npm run conformance -- AREA FILE [--only area,…] [--supported]
 
   AREA         base name of the case file, for example gardener-validation
   FILE         the case file

@@ -5,7 +5,7 @@ import { runMutations } from './mutations/run-mutations.js';
 import { exploreAll } from './pool.js';
 import type { Outcome } from './search/finding.js';
 
-const usage = `usage: pnpm explore [--deep] [--seed N] [--only TEXT] [--states N] [--minutes N] | --mutations
+const usage = `usage: npm run check -- explore [--deep] [--seed N] [--only TEXT] [--states N] [--minutes N] | --mutations
 
   --deep       what takes hours
   --seed       of the walks, 1 by default

@@ -21,7 +21,7 @@ const subjects: readonly Subject[] = [
   { name: 'shoots', count: 100_000, run: shoots },
 ];
 
-const usage = `pnpm oracle [${subjects.map(({ name }) => name).join('|')}] [--count N] [--seed N]`;
+const usage = `npm run check -- oracle [${subjects.map(({ name }) => name).join('|')}] [--count N] [--seed N]`;
 
 const main = async (): Promise<number> => {
   const { values, positionals } = parseArgs({

@@ -5,7 +5,7 @@ import { buildAgentBinary, executableName } from './build.js';
 import { repository } from './bundle.js';
 import { nodeVersion, platform, sha256 } from './node-release.js';
 
-const usage = `usage: pnpm agent-binary [--out DIR] [--node DIR] [--arch ARCH]
+const usage = `usage: npm run agent-binary -- [--out DIR] [--node DIR] [--arch ARCH]
 
 Builds the node agent as one executable.
 

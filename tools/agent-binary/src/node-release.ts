@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 
 export const run = promisify(execFile);
 
-/** The Node inside the executable. `pnpm agent-node` reports a newer one; see docs/maintainers/upkeep.md. */
+/** The Node inside the executable. `npm run upkeep -- agent-node` reports a newer one; see docs/maintainers/upkeep.md. */
 export const nodeVersion = '24.24.0';
 
 /** SHA-256 of `bin/node`. */

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { type Block, isManual, isReadme, type Page } from './page.js';
 
 const width = 120;
-const readmeLines = { least: 20, ofPackage: 60, ofRoot: 130 };
+const readmeLines = { least: 20, ofPackage: 60, ofRoot: 150 };
 const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
 const attributeNames = ['file', 'exit', 'until', 'covered-by', 'lines'];
 

@@ -33,7 +33,7 @@ function wrapCode(line: string): string[] {
   return [line.slice(0, end), ...wrapCode(indent + line.slice(end + 1))];
 }
 
-/** Not `ts`, because `npm run docs` would run the block: signatures and the examples of doc comments are fragments. */
+/** Not `ts`, because `npm run check -- docs` would run the block: signatures and the examples of doc comments are fragments. */
 export const codeBlock = (code: string): string[] => ['```text', ...code.split('\n').flatMap(wrapCode), '```'];
 
 export const codeList = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');

@@ -10,7 +10,7 @@ import { describe } from './report.js';
 import { comparePackages } from './types/compare-packages.js';
 import { readDeclarations } from './types/declarations.js';
 
-const usage = `usage: npm run api [-- --record CHECKOUT]
+const usage = `usage: npm run check -- api [--record CHECKOUT]
 
 Tells what programs written against each baseline miss today.
   --record  adds a built checkout of another commit as a baseline`;

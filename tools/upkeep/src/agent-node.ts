@@ -42,7 +42,9 @@ function newestRelease({ version, platforms }: Pin, versionsOf = published): str
 /** Needs the npm registry, so the nightly workflow runs it and `npm test` does not. */
 export function checkAgentNode(pin = readPin(read(pinFile)), versionsOf = published): readonly string[] {
   const newest = newestRelease(pin, versionsOf);
-  return newest === pin.version ? [] : [`The agent's executable has Node ${pin.version}, and ${newest} is out: run \`pnpm agent-node\``];
+  return newest === pin.version
+    ? []
+    : [`The agent's executable has Node ${pin.version}, and ${newest} is out: run \`npm run upkeep -- agent-node\``];
 }
 
 function downloadedChecksum(platform: string, version: string): string {

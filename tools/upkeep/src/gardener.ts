@@ -52,7 +52,8 @@ function codeToReview(module: string, from: string, to: string, folders: readonl
 
 /** Moves schemas, feature tables, the oracle and the interop programs to a newer Gardener release. */
 export function addGardener(wanted: string): Report {
-  if (!/^v?1\.\d+(\.\d+)?$/.test(wanted)) throw new Error(`"${wanted}" is not a Gardener version. Example: pnpm gardener 1.156`);
+  if (!/^v?1\.\d+(\.\d+)?$/.test(wanted))
+    throw new Error(`"${wanted}" is not a Gardener version. Example: npm run upkeep -- gardener 1.156`);
   const goMod = `${gardenerModule}/go.mod`;
   const [previous, previousManager] = [pinnedVersion(goMod, gardener), pinnedVersion(goMod, machineControllerManager)];
   const version = resolveVersion(gardener, wanted.replace(/^v?/, 'v'));
@@ -84,7 +85,9 @@ export function addGardener(wanted: string): Report {
       ...codeToReview(gardener, previous, version, ['pkg', 'plugin/pkg', 'extensions/pkg']),
       ...codeToReview(`${gardener}/pkg/apis`, previous, version, ['core/v1beta1', 'extensions']),
       ...codeToReview(machineControllerManager, previousManager, manager, ['pkg']),
-      ...(version === previous ? [] : ['Run `pnpm oracle` and `pnpm interop --all`.', ...staleMentions(`v${minorOf(previous)}`)]),
+      ...(version === previous
+        ? []
+        : ['Run `npm run check -- oracle` and `npm run interop -- --all`.', ...staleMentions(`v${minorOf(previous)}`)]),
     ],
   };
 }

@@ -112,7 +112,7 @@ function updateOracle(version: string, newest: string): void {
  */
 export function addKubernetes(wanted: string, isPorted = false): Report {
   const [, number, patch = ''] = /^v?1\.([1-9]\d{0,2})(\.\d+)?$/.exec(wanted) ?? [];
-  if (number === undefined) throw new Error(`"${wanted}" is not a Kubernetes version. Example: pnpm kubernetes 1.39`);
+  if (number === undefined) throw new Error(`"${wanted}" is not a Kubernetes version. Example: npm run upkeep -- kubernetes 1.39`);
   const minor = `1.${number}`;
   const support = readSupport();
   const minors = support.kubernetes.map(minorOf);
@@ -142,7 +142,7 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
   const toPort = isPorted ? [] : [...logicDecisions(ported, sources), ...featureDecisions(featuresOf(ported.library), features)];
   if (toPort.length === 0) writePorted(minor, sources);
   const forNewMinor = [
-    'Run `pnpm oracle features`, after teaching its src/features/pods.ts the new fields.',
+    'Run `npm run check -- oracle features`, after teaching its src/features/pods.ts the new fields.',
     `Add '${minor}' to the tests. The type Release gains '${newest}': allow that in the exceptions of tools/public-api.`,
     `Decide when the control plane of tests/cluster and the kubelets of tests/suites move to ${minor}.`,
     ...staleMentions(newest),
@@ -167,7 +167,7 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
       ...(minors.includes(minor) ? [] : forNewMinor),
     ],
     ...(toPort.length > 0 && {
-      unfinished: `Only the tables follow ${version}. Port the changed logic, then run \`pnpm kubernetes ${wanted} --ported\`.`,
+      unfinished: `Only the tables follow ${version}. Port the changed logic, then run \`npm run upkeep -- kubernetes ${wanted} --ported\`.`,
     }),
   };
 }

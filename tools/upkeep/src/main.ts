@@ -5,14 +5,16 @@ import { addKubernetes } from './kubernetes.js';
 import { type Report, restore } from './repository.js';
 import { changeSupport } from './support.js';
 
-const usage = `Usage:
-  pnpm kubernetes VERSION [--ported]
-                            add the next Kubernetes minor (1.39), or refresh a supported one; needs Go.
-                            Fails while changed logic is not confirmed with --ported
-  pnpm gardener VERSION     move to a newer Gardener release (1.156 or 1.156.1); needs Go
-  pnpm support [--node 26.1.0] [--oldest-node 22.12] [--oldest-typescript 5.4]
-                            change these versions and rewrite the support table
-  pnpm agent-node [--check] move the agent's executable to the newest Node of its major, or only report one
+const usage = `Usage: npm run upkeep -- COMMAND
+
+  kubernetes VERSION [--ported]
+                        add the next Kubernetes minor (1.39), or refresh a supported one; needs Go.
+                        Fails while changed logic is not confirmed with --ported
+  gardener VERSION      move to a newer Gardener release (1.156 or 1.156.1); needs Go
+  support [--node 26.1.0] [--oldest-node 22.12] [--oldest-typescript 5.4]
+                        change these versions and rewrite the support table
+  agent-node [--check]  move the agent's executable to the newest Node of its major, or only report one
+  picture               retake the picture in the README; needs Chromium
 
 See docs/maintainers/upkeep.md.`;
 
@@ -39,7 +41,7 @@ function reportCheck(problems: readonly string[]): number {
 
 function main([command, ...args]: string[]): number {
   if (command === 'agent-node' && args.join() === '--check') return reportCheck(checkAgentNode());
-  if (args.includes('--help')) {
+  if ([command, ...args].includes('--help')) {
     console.log(usage);
     return 0;
   }

@@ -8,7 +8,7 @@ export interface Support {
   readonly kubernetes: readonly string[];
   /** The releases whose fields we accept. Rules follow the last one. */
   readonly gardener: readonly string[];
-  /** One version of each major, for `pnpm node-matrix`. */
+  /** One version of each major, for `npm run check -- node-matrix`. */
   readonly node: readonly string[];
   readonly oldestNode: string;
   readonly oldestTypeScript: string;
@@ -76,7 +76,10 @@ export function supportProblems(support: Support): readonly string[] {
       .map((name) => `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`pnpm ${name} ${pins[name]}\``),
     ...support.kubernetes
       .filter((version) => readPorted()[minorOf(version)]?.library !== version.replace(/^1/, 'v0'))
-      .map((version) => `${portedFile} lacks the logic of Kubernetes ${version}: run \`pnpm kubernetes ${version}\` to see what to port`),
+      .map(
+        (version) =>
+          `${portedFile} lacks the logic of Kubernetes ${version}: run \`npm run upkeep -- kubernetes ${version}\` to see what to port`,
+      ),
   ];
 }
 
@@ -104,7 +107,7 @@ export function changeSupport(flags: SupportFlags): Report {
   return {
     done: [`${page} and the engines of all packages match ${supportFile}.`],
     decisions: [
-      ...(Object.keys(flags).length > 0 ? ['Run `pnpm node-matrix` and `pnpm release:rehearse --all`.'] : []),
+      ...(Object.keys(flags).length > 0 ? ['Run `npm run check -- node-matrix` and `npm run check -- release --all`.'] : []),
       ...(dropped.length > 0 ? ['Dropping a version is a breaking change: add a changeset for every package.'] : []),
       ...(dropped.includes('oldestNode')
         ? ['Check the Node version in the Dockerfile, tsup.base.ts, scripts and .github.', ...staleMentions(before.oldestNode)]

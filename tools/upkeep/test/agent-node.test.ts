@@ -3,7 +3,7 @@ import { checkAgentNode, pinFile, readPin, withPin } from '../src/agent-node.js'
 import { read } from '../src/repository.js';
 import { readSupport } from '../src/support.js';
 
-describe('pnpm agent-node', () => {
+describe('npm run upkeep -- agent-node', () => {
   const pin = { version: '24.9.0', platforms: ['linux-x64', 'linux-arm64'] };
   const check = (x64: readonly string[], arm64 = x64) => checkAgentNode(pin, (platform) => (platform === 'linux-x64' ? x64 : arm64));
 
@@ -12,7 +12,9 @@ describe('pnpm agent-node', () => {
     ['the newest of several minors', ['24.11.0', '24.9.0', '24.10.0'], undefined, '24.11.0'],
     ['a release that only one platform has yet', ['24.9.0'], ['24.9.0', '24.10.0'], '24.10.0'],
   ])('reports %s', (_, x64, arm64, newest) => {
-    expect(check(x64, arm64)).toEqual([`The agent's executable has Node 24.9.0, and ${newest} is out: run \`pnpm agent-node\``]);
+    expect(check(x64, arm64)).toEqual([
+      `The agent's executable has Node 24.9.0, and ${newest} is out: run \`npm run upkeep -- agent-node\``,
+    ]);
   });
 
   it('ignores older releases, pre-releases and other majors', () => {
@@ -34,6 +36,6 @@ describe('pnpm agent-node', () => {
   });
 
   it('is checked every night', () => {
-    expect(read('.github/workflows/nightly.yaml')).toContain('run: npm run agent-node -- --check');
+    expect(read('.github/workflows/nightly.yaml')).toContain('run: npm run upkeep -- agent-node --check');
   });
 });

@@ -19,7 +19,7 @@ const feature = ({ name = 'Gpu', run = 'usesGpu(pod)', end = 'nil', registry = '
   return readFeatures(new Map(Object.entries({ 'gpu.go': source.join(''), 'registry.go': `var all = {\n${registry}}` })));
 };
 
-describe('pnpm kubernetes', () => {
+describe('npm run upkeep -- kubernetes', () => {
   it.each([
     ['nil', undefined],
     ['version.MustParse("1.41.0")', '1.41.0'],
@@ -93,7 +93,7 @@ describe('pnpm kubernetes', () => {
   });
 });
 
-describe('pnpm gardener', () => {
+describe('npm run upkeep -- gardener', () => {
   it('refuses a branch name', () => expect(() => addGardener('master')).toThrow('not a Gardener version'));
 
   it('lists changed, removed and added code about in-place updates', () => {
@@ -107,7 +107,7 @@ describe('pnpm gardener', () => {
   });
 });
 
-describe('pnpm support', () => {
+describe('npm run upkeep -- support', () => {
   const support = { ...readSupport(), node: ['20.20.0', '22.20.0'], oldestNode: '20.19' };
 
   it.each([

@@ -31,7 +31,7 @@ describe.each(['controller', 'conductor', 'InPlacePool'] as const)(
         const story = storyOf(seed);
         const { violation, log } = await play(planner, story);
         if (violation === undefined) return;
-        const replay = `ROLLOUT_SEED=${seed} npm run jest -- cli/test/bad-versions -t 'the ${planner}'`;
+        const replay = `ROLLOUT_SEED=${seed} npm test -- cli/test/bad-versions -t 'the ${planner}'`;
         const given = JSON.stringify({ ...story, version: story.version.name });
         throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
       },

@@ -1,4 +1,4 @@
-/** What `pnpm kubernetes` reads about a feature from upstream's sources. */
+/** What `npm run upkeep -- kubernetes` reads about a feature from upstream's sources. */
 interface FeatureFacts {
   readonly name: string;
   readonly gates: readonly string[];

@@ -20,7 +20,7 @@ import { createRegistry, type Registry } from './registry.js';
 /** A Kubernetes minor with declared features. `none` is every release before 1.35. `latest` is the newest known one and all later ones. */
 export type Release = 'none' | Exclude<Minor, NewestMinor> | 'latest';
 
-/** Each feature as it behaves in the newest minor that has it. `pnpm kubernetes` records which minors those are. */
+/** Each feature as it behaves in the newest minor that has it. `npm run upkeep -- kubernetes` records which minors those are. */
 const implementations: readonly Feature[] = [
   cgroupNamespaces,
   cgroupOptions,

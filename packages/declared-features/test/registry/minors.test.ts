@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { forVersion, releaseOf } from '../../src/index.js';
 import { minors } from '../../src/registry/minors.generated.js';
 
-// After `pnpm kubernetes`, this fails for each feature that still has to be ported.
+// After `npm run upkeep -- kubernetes`, this fails for each feature that still has to be ported.
 describe.each(Object.entries(minors))('Kubernetes %s', (minor, { features }) => {
   it.each([...features])('$name has the gates, runtime flags, predicates and last version that it has upstream', (facts) => {
     const ours = forVersion(releaseOf(minor)).features.find(({ name }) => name === facts.name);

@@ -7,7 +7,7 @@ import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './
 import { layout, ownScope } from './layout.js';
 import { exitCodeOf } from './pool-installer.js';
 
-/** The main function of the single executable: the agent and its installer. Called by the bundle of `pnpm agent-binary`. */
+/** The main function of the single executable: the agent and its installer. Called by the bundle of `npm run agent-binary`. */
 export async function runExecutable(version: string, licenses: () => string): Promise<void> {
   const [first = '', ...rest] = process.argv.slice(2);
   if (actAsSupervisor([first, ...rest])) return;

@@ -55,7 +55,7 @@ export const simulatedEvictions = (): Promise<Row> =>
 /** The same with kube-scheduler, which chooses between equal nodes at random. The profiles need a control plane of our own. */
 export async function* realEvictions(): AsyncGenerator<Row> {
   if (findControlPlane().from !== 'binaries') {
-    console.error(`skipped: ${evictionRows.real}; run \`pnpm control-plane\`, and unset KUBECONFIG`);
+    console.error(`skipped: ${evictionRows.real}; run \`npm run control-plane\`, and unset KUBECONFIG`);
     return;
   }
   const cluster = await startControlPlane({

@@ -1,7 +1,8 @@
 import { until } from '@gardener-inplace-tests/cluster/until';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
 
-const isUnanswered = (error: unknown): boolean => isKubeError(error) && error.code === 500 && error.message.includes('failed calling webhook');
+const isUnanswered = (error: unknown): boolean =>
+  isKubeError(error) && error.code === 500 && error.message.includes('failed calling webhook');
 
 async function onceAnswered<T>(write: () => Promise<T>): Promise<T> {
   let attempt: Promise<T> | undefined;

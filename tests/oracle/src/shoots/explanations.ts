@@ -48,7 +48,7 @@ const exemptions: Readonly<Record<string, (error: string, difference: Difference
     causes.some(({ field, detail }) => (error.endsWith(field) && detail?.endsWith('immutable')) || detail?.includes('.NodeCIDRMaskSize: ')),
 };
 
-/** The scope and the explanations of `pnpm oracle validation` apply here too. */
+/** The scope and the explanations of `npm run check -- oracle validation` apply here too. */
 function explainValidation(difference: Difference): string | undefined {
   const { request, completed, ours, causes } = difference;
   let left = ours.step === 'validation' ? ours.errors : [];

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { type Command, showUsage } from '../command.js';
 import { type Options, planCases } from './plan.js';
 
-const usage = `Usage: npm run agent-crashes -- [OPTIONS] [NAME...]
+const usage = `Usage: npm run check -- agent-crashes [OPTIONS] [NAME...]
 
 Kills the node agent at its file, process and API operations, and checks how the node ends up.
 NAME is a case, or the beginning of names, such as "ca" or "system/boot-old".

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { type Command, literally, showUsage } from '../command.js';
 import { everyQuestion } from './questions.js';
 
-const usage = `usage: npm run server-conformance -- [--only TEXT] [--list]
+const usage = `usage: npm run check -- server-conformance [--only TEXT] [--list]
 
   --only  rows and checks whose title has this in it
   --list  print the titles and ask nothing`;

@@ -64,7 +64,7 @@ function fieldsIn(release: string): Fields {
 
 const note = `# Field names and types of Gardener ${releases.join(', ')}, from its OpenAPI definitions and CRDs.
 # Source: https://github.com/gardener/gardener, by SAP SE and the Gardener contributors, Apache-2.0.
-# Recorded by \`npm run gardener -- VERSION\`; do not edit. "*" stands for the keys of a map.
+# Recorded by \`npm run upkeep -- gardener VERSION\`; do not edit. "*" stands for the keys of a map.
 `;
 const fields = releases.map(fieldsIn).reduce(mergeFields);
 writeFileSync(fieldsFile, note + stringify(fields, { aliasDuplicateObjects: false, sortMapEntries: true }));

@@ -20,7 +20,9 @@ const hangMilliseconds = 600_000;
 /** Asks the programs of a built checkout for their help, and its servers for their paths. */
 export async function readSurface(checkout: string): Promise<Surface> {
   const help = async (name: string, ...args: readonly string[]): Promise<string> => {
-    const { stdout, stderr } = await run(process.execPath, [join(checkout, 'packages', name, 'dist/bin.js'), ...args], { timeout: hangMilliseconds });
+    const { stdout, stderr } = await run(process.execPath, [join(checkout, 'packages', name, 'dist/bin.js'), ...args], {
+      timeout: hangMilliseconds,
+    });
     return stdout + stderr;
   };
   const [pages, paths, ...usages] = await Promise.all([

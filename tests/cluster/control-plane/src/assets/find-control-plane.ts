@@ -27,7 +27,7 @@ export const findControlPlane = (env: NodeJS.ProcessEnv = process.env, go = find
     throw new ControlPlaneProblem('BINARIES_MISSING', {
       where: `KUBEBUILDER_ASSETS=${assets}`,
       detail: `there is no ${missing.join(', ')}`,
-      help: 'unset it, and `pnpm control-plane` builds all of them',
+      help: 'unset it, and `npm run control-plane` builds all of them',
     });
   }
   if (env['KUBECONFIG']) return { from: 'kubeconfig', file: env['KUBECONFIG'] };

@@ -6,7 +6,7 @@ import { startComponents } from './start-components.js';
 
 /**
  * Starts a real control plane of its own on loopback, from the binaries of KUBEBUILDER_ASSETS or those that
- * `pnpm control-plane` built; with KUBECONFIG set, hands out that cluster instead. Nothing is left behind, even when the
+ * `npm run control-plane` built; with KUBECONFIG set, hands out that cluster instead. Nothing is left behind, even when the
  * process that called is killed.
  * @throws ControlPlaneProblem when there are no binaries, or they don't become ready
  * @example
@@ -22,9 +22,9 @@ export async function startControlPlane(options: ControlPlaneOptions = {}): Prom
     case 'kubeconfig':
       return clusterOfFile(found.file);
     case 'go':
-      throw missing('the binaries are not built yet', 'run `pnpm control-plane`');
+      throw missing('the binaries are not built yet', 'run `npm run control-plane`');
     case 'nowhere':
-      throw missing(found.reason, 'install Go 1.21 or newer and run `pnpm control-plane`, or set KUBEBUILDER_ASSETS');
+      throw missing(found.reason, 'install Go 1.21 or newer and run `npm run control-plane`, or set KUBEBUILDER_ASSETS');
   }
 }
 

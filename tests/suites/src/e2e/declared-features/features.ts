@@ -1,4 +1,4 @@
-/** Kubernetes version of the control plane that `pnpm control-plane` builds. */
+/** Kubernetes version of the control plane that `npm run control-plane` builds. */
 export const version = '1.37.2';
 
 /** Those that a pod or an update of one can need in that version. */

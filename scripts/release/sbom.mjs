@@ -1,0 +1,56 @@
+// The release's software bill of materials, in CycloneDX. It comes from the lock file, because no scanner can see what a bundle contains.
+import { readFileSync } from 'node:fs';
+import { execute } from '../packages/execute.mjs';
+import { findPnpm, published } from '../packages/pack.mjs';
+import { inRoot, root } from '../stages/root.mjs';
+import { product } from './settings.mjs';
+
+const component = (type, name, version, purl) => ({ type, name, version, purl, 'bom-ref': purl });
+
+const versionIn = (file, pattern) => {
+  const version = pattern.exec(readFileSync(inRoot(file), 'utf8'))?.[1];
+  if (version === undefined) throw new Error(`${file} has lost its version of Node.`);
+  return version;
+};
+
+/** What the lock file does not know: the base of the image, and the Node inside the agent's executable. */
+const runtimes = () => {
+  const base = versionIn('Dockerfile', /^FROM \S+\/node:(\S+) AS base$/m);
+  const node = versionIn('tools/agent-binary/src/node-release.ts', /nodeVersion = '([\d.]+)'/);
+  return [
+    component('container', 'node', base, `pkg:docker/library/node@${base}`),
+    component('platform', 'node', node, `pkg:generic/node@${node}`),
+  ];
+};
+
+/**
+ * @param {{ version: string, source: string }} release
+ * @returns {Promise<object>} our packages, all that they need at run time, and the runtimes
+ */
+export const sbomOf = async ({ version, source }) => {
+  const args = ['sbom', '--sbom-format=cyclonedx', '--sbom-spec-version=1.6', '--prod', '--filter=./packages/*'];
+  const { ok, stdout, stderr } = await execute(await findPnpm(), args, { cwd: root });
+  if (!ok) throw new Error(`pnpm could not list the dependencies: ${stderr}`);
+  const { metadata, components, dependencies, ...head } = JSON.parse(stdout);
+
+  // pnpm lists only the packages of ours that another one needs, and names the private root as the whole.
+  const ours = published().map(({ name, manifest }) => ({
+    ...component('library', name, manifest.version, `pkg:npm/${name.replace('@', '%40')}@${manifest.version}`),
+    licenses: [{ license: { id: manifest.license } }],
+  }));
+  const parts = [...ours, ...runtimes()];
+  const whole = {
+    ...component('application', product, version, `pkg:generic/${product}@${version}`),
+    externalReferences: [{ type: 'vcs', url: source }],
+  };
+  const workspace = dependencies.find(({ ref }) => ref === metadata.component['bom-ref']);
+  return {
+    ...head,
+    metadata: { ...metadata, component: whole },
+    components: [...parts, ...components.filter(({ purl }) => !ours.some((each) => each.purl === purl))],
+    dependencies: [
+      { ref: whole.purl, dependsOn: [...new Set([...parts.map(({ purl }) => purl), ...(workspace?.dependsOn ?? [])])] },
+      ...dependencies.filter((each) => each !== workspace),
+    ],
+  };
+};

@@ -1,0 +1,34 @@
+// `npm run release:version`: turns the changesets into versions and changelogs, and gives the chart the version of the programs.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { inlinedIn } from '../packages/inlined.mjs';
+import { findPnpm, published } from '../packages/pack.mjs';
+import { install } from '../stages/install.mjs';
+import { inRoot } from '../stages/root.mjs';
+import { asCommand, mustRun } from './command.mjs';
+import { changesets, chartFolder, programVersion, versionedChart } from './versions.mjs';
+
+const releasedBy = (file) => {
+  const [, header = ''] = readFileSync(inRoot('.changeset', file), 'utf8').split(/^---\s*$/m);
+  return [...header.matchAll(/@gardener-inplace\/([\w-]+)['"]?\s*:\s*['"]?(?:major|minor|patch)/g)].map(([, folder]) => folder);
+};
+
+/** Changesets releases a package for its dependencies, but not for the packages that its bundle contains. */
+const addChangesetsForInlined = () => {
+  const released = new Set(changesets().flatMap(releasedBy));
+  for (const { folder, name } of published()) {
+    const changed = inlinedIn(folder).filter((each) => released.has(each));
+    if (changed.length === 0) continue;
+    const summary = `Contains the new release of ${new Intl.ListFormat('en-GB').format(changed.map((each) => `\`${each}\``))}.`;
+    writeFileSync(inRoot('.changeset', `${folder}-inlined.md`), `---\n'${name}': patch\n---\n\n${summary}\n`);
+  }
+};
+
+await asCommand(async () => {
+  if (process.argv.length > 2) throw new Error('release:version takes no arguments. See docs/maintainers/releasing.md.');
+  if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
+  addChangesetsForInlined();
+  await mustRun(inRoot('node_modules/.bin/changeset'), ['version']);
+  await mustRun(await findPnpm(), ['install', '--lockfile-only']);
+  writeFileSync(inRoot(chartFolder, 'Chart.yaml'), versionedChart());
+  console.log(`The programs, the image and the chart have version ${programVersion()}.`);
+});
