@@ -52,10 +52,12 @@ function start({ words: [program = '', ...args], env, onOutput }: Command): Chil
 const endOf = (child: ChildProcess): Promise<readonly [number | null, string | null]> =>
   new Promise((resolve, reject) => {
     let timer: NodeJS.Timeout | undefined;
+    const closePipes = (): void => [child.stdout, child.stderr].forEach((stream) => stream?.destroy());
     child.on('error', (error) => reject(notStarted(error)));
     child.on('exit', () => {
       killGroup(child);
-      timer = setTimeout(() => [child.stdout, child.stderr].forEach((stream) => stream?.destroy()), lastOutputMilliseconds);
+      // After a stall of this process, timers fire before the pipes are read.
+      timer = setTimeout(() => setImmediate(closePipes), lastOutputMilliseconds);
     });
     child.on('close', (code, killedBy) => {
       clearTimeout(timer);

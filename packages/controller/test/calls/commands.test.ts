@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { expect, it, jest } from '@jest/globals';
 import { createManualClock, systemClock } from '@gardener-inplace/kube-runtime';
+import { runCommand } from '../../src/calls/command.js';
 import { makeCall } from '../../src/calls/make-call.js';
 import type { PoolCall } from '../../src/calls/variables.js';
 import { checkOf, never, withSecret } from './call.js';
@@ -23,6 +24,23 @@ it.each<[string, Parameters<typeof checkOf>[0], object]>([
   ],
 ])('a command that %s', async (_, action, expected) => {
   expect(await makeCall(checkOf(action), caller, never)).toEqual(expected);
+});
+
+it('keeps the output of a command although this process stalls after its exit', async () => {
+  const stall = (milliseconds: number): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+  const echo = (onOutput: (text: string) => void) => runCommand({ words: ['echo', 'said'], env: {}, onOutput }, never);
+  let output = '';
+  let second: Promise<void> | undefined;
+  // Node notices both exits at once, before it has read what the second has written.
+  const first = echo(() => {
+    second = echo((text) => (output += text));
+    stall(50);
+    setImmediate(stall, 250);
+  });
+  stall(50);
+  await first;
+  await second;
+  expect(output).toBe('said\n');
 });
 
 it('runs no command unless that is allowed', async () => {
