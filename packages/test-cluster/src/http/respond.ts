@@ -53,6 +53,7 @@ export function watchSink(response: ServerResponse): WatchSink {
     write: (text) => void response.write(text),
     end: (text) => void (text === undefined ? response.end() : response.end(text)),
     reset: () => resetConnection(response),
-    onClose: (listener) => void response.once('close', listener),
+    // The client may have left while a fault delayed its request.
+    onClose: (listener) => void (response.destroyed ? queueMicrotask(listener) : response.once('close', listener)),
   };
 }

@@ -168,6 +168,17 @@ describe('§12.1 slow and broken connections', () => {
     expect((await send(server, 'GET', `${nodes}/a`)).status).toBe(200);
   });
 
+  it('a watch whose client has left while it waited does not stay open', async () => {
+    const server = await cluster();
+    server.faults.add({ times: 2, effect: { type: 'latency', milliseconds: 50 } });
+    const caller = new AbortController();
+    server.onRequest(() => caller.abort());
+    await expect(fetch(`${server.url}${nodes}?watch=true`, { signal: caller.signal })).rejects.toThrow();
+    // This one waits as long, so the watch has had its turn.
+    await send(server, 'GET', nodes);
+    while (server.watches.count > 0) await new Promise((resolve) => setTimeout(resolve, 5));
+  });
+
   it('a hanging request is never answered', async () => {
     const server = await cluster();
     server.faults.add({ times: 1, effect: { type: 'hang' } });
