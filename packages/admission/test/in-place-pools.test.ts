@@ -3,6 +3,7 @@ import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { poolRoutes } from '../src/in-place-pools.js';
+import { withoutReadLimits } from './time-limits.js';
 
 let cluster: TestCluster;
 let client: Awaited<ReturnType<typeof createKubeClient>>;
@@ -28,7 +29,7 @@ async function review(spec: object, old?: object) {
     object: pool(spec),
     oldObject: old && pool(old),
   };
-  const route = poolRoutes(client, silentLogger)['/validate/inplacepools']!;
+  const route = poolRoutes(withoutReadLimits(client), silentLogger)['/validate/inplacepools']!;
   const { body } = await route({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request });
   return (body as { readonly response: { readonly allowed: boolean; readonly warnings?: readonly string[] } }).response;
 }

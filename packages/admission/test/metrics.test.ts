@@ -1,10 +1,11 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { createMetrics, type Metrics, silentLogger } from '@gardener-inplace/kube-runtime';
 import { type AdmissionServer, type AdmissionServerOptions, startAdmissionServer } from '../src/index.js';
 import { writeCertificate } from './certificates.js';
+import { holdDeadlines } from './time-limits.js';
 
 let server: AdmissionServer;
 let metrics: Metrics;
@@ -17,10 +18,14 @@ const start = async (options: Partial<AdmissionServerOptions> = {}): Promise<voi
     port: 0,
     log: silentLogger,
     observer: metrics.webhook,
+    deadlineMilliseconds: 600_000,
     ...options,
   });
 };
-afterEach(() => server.stop());
+afterEach(async () => {
+  jest.useRealTimers();
+  await server.stop();
+});
 
 const post = async (path: string, body = '{}'): Promise<number> =>
   (await fetch(`${server.url}${path}`, { method: 'POST', body, headers: { 'content-type': 'application/json' } })).status;
@@ -47,9 +52,11 @@ describe('§8.4 metrics of the webhook', () => {
     let inProgress: readonly string[] = [];
     const route = async (): Promise<never> => {
       inProgress = await sample('controller_runtime_webhook_requests_in_flight{');
+      jest.advanceTimersByTime(20);
       return new Promise(() => undefined);
     };
     await start({ deadlineMilliseconds: 20, routes: { '/validate': route } });
+    holdDeadlines();
     expect(await post('/validate')).toBe(504);
     expect(inProgress).toEqual(['controller_runtime_webhook_requests_in_flight{webhook="/validate"} 1']);
     expect(await sample('controller_runtime_webhook_requests_in_flight{')).toEqual([
@@ -83,8 +90,7 @@ describe('§8.5 metrics of the certificate', () => {
     expect(await numberOf('certwatcher_read_certificate_total')).toBe(1);
     expect(await numberOf('certwatcher_read_certificate_errors_total')).toBe(0);
     await writeFile(tls.keyFile, 'no key');
-    for (let attempt = 0; attempt < 500 && (await numberOf('certwatcher_read_certificate_errors_total')) === 0; attempt += 1)
-      await new Promise((resolve) => setTimeout(resolve, 5));
+    while ((await numberOf('certwatcher_read_certificate_errors_total')) === 0) await new Promise((resolve) => setTimeout(resolve, 5));
     expect(await numberOf('certwatcher_read_certificate_errors_total')).toBeGreaterThan(0);
     expect(await numberOf('certwatcher_read_certificate_total')).toBeGreaterThan(1);
   });

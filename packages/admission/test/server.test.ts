@@ -2,11 +2,13 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { Agent, request as send } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { type Logger, silentLogger } from '@gardener-inplace/kube-runtime';
 import { type AdmissionServer, type AdmissionServerOptions, extenderRoute, reviewRoute, startAdmissionServer } from '../src/index.js';
 import { writeCertificate } from './certificates.js';
 import { review } from './objects.js';
+import { holdDeadlines } from './time-limits.js';
 
 let directory: string;
 let server: AdmissionServer;
@@ -15,6 +17,7 @@ beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), 'admission-'));
 });
 afterEach(async () => {
+  jest.useRealTimers();
   await server.stop();
   await rm(directory, { recursive: true });
 });
@@ -26,6 +29,7 @@ const start = async (options: Partial<AdmissionServerOptions> = {}): Promise<str
     tls,
     port: 0,
     log: silentLogger,
+    deadlineMilliseconds: 600_000,
     ...options,
   });
   return pem;
@@ -60,6 +64,13 @@ const post = (
     call.end(body);
   });
 
+/** Lets so much time pass for the next request, once it has arrived. */
+async function passForRequest(milliseconds: number): Promise<void> {
+  holdDeadlines();
+  while (jest.getTimerCount() === 0) await sleep(5);
+  jest.advanceTimersByTime(milliseconds);
+}
+
 describe('the admission server', () => {
   it('answers a review over TLS', async () => {
     const ca = await start();
@@ -89,11 +100,12 @@ describe('the admission server', () => {
 
   it('answers before the API server stops waiting', async () => {
     const ca = await start({ deadlineMilliseconds: 20, routes: { '/validate': () => new Promise(() => undefined) } });
-    expect(await post(ca, '/validate', '{}')).toMatchObject({ code: 504, body: { error: 'the request took too long' } });
+    const [reply] = await Promise.all([post(ca, '/validate', '{}'), passForRequest(20)]);
+    expect(reply).toMatchObject({ code: 504, body: { error: 'the request took too long' } });
   });
 
   it('§8.2 gives itself 4 s where nothing else is said, of the 5 that the API server waits', async () => {
-    const ca = await start();
+    const ca = await start({ deadlineMilliseconds: undefined });
     const timers = jest.spyOn(globalThis, 'setTimeout');
     await post(ca, '/validate', JSON.stringify(review({})));
     const limits = timers.mock.calls.map(([, milliseconds]) => milliseconds);
@@ -118,7 +130,7 @@ describe('the admission server', () => {
 
   it('stops waiting for a slow client', async () => {
     const ca = await start({ deadlineMilliseconds: 50 });
-    const code = await new Promise((resolve, reject) => {
+    const code = new Promise((resolve, reject) => {
       const call = send(
         `${server.url}/validate`,
         { method: 'POST', ca, agent: false, headers: { 'content-type': 'application/json' } },
@@ -130,7 +142,8 @@ describe('the admission server', () => {
       call.once('error', reject);
       call.write('{"kind":');
     });
-    expect(code).toBe(504);
+    await passForRequest(50);
+    expect(await code).toBe(504);
   });
 
   it('outlives an answer that can not be written', async () => {
@@ -192,6 +205,7 @@ describe('an admission server that stops', () => {
       },
       ...options,
     });
+    holdDeadlines();
     const agent = new Agent({ keepAlive: true });
     const reply = post(ca, '/validate', '{}', { agent });
     await begun;
@@ -199,16 +213,17 @@ describe('an admission server that stops', () => {
   };
 
   it('lets a review be answered that takes nearly as long as it may, and takes no other', async () => {
-    const { ca, reply, answer } = await begin();
+    const { ca, reply, answer } = await begin({ deadlineMilliseconds: undefined });
     const stopped = server.stop();
     await expect(post(ca, '/validate', '{}')).rejects.toThrow('ECONNREFUSED');
-    setTimeout(answer, 2500);
+    await jest.advanceTimersByTimeAsync(3999);
+    answer();
     expect((await reply).code).toBe(200);
     await stopped;
   });
 
   it('waits for no connection after its answer', async () => {
-    const { reply, answer } = await begin({ deadlineMilliseconds: 3_600_000 });
+    const { reply, answer } = await begin();
     const stopped = server.stop();
     answer();
     expect((await reply).code).toBe(200);
@@ -217,7 +232,9 @@ describe('an admission server that stops', () => {
 
   it('waits no longer than a review may take', async () => {
     const { reply } = await begin({ deadlineMilliseconds: 20 });
-    await server.stop();
+    const stopped = server.stop();
+    jest.advanceTimersByTime(20);
+    await stopped;
     expect((await reply).code).toBe(504);
   });
 });

@@ -4,8 +4,10 @@ import { type ClosableKubeClient, createKubeClient, createMetrics, type Metrics,
 import { type Fault, startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { type AdmissionRequest, type AdmissionReview, startWebhook, type Webhook } from '../src/index.js';
 import { cloudProfile, review, shoot } from './objects.js';
+import { withoutReadLimits } from './time-limits.js';
 
 let cluster: TestCluster;
+let connection: ClosableKubeClient;
 let client: ClosableKubeClient;
 let webhook: Webhook;
 let metrics: Metrics;
@@ -19,9 +21,10 @@ beforeEach(async () => {
   cluster = await startTestCluster();
   cluster.store.put(resources.cloudProfiles, cloudProfile);
   cluster.store.put(resources.nodes, node('n1', restartAll, 'InPlacePodVerticalScalingInitContainers', 'DRANodeAllocatableResources'));
-  client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
+  connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
   metrics = createMetrics({ program: 'webhook', version: '1.0.0', withProcess: false });
   stopping = new AbortController();
+  client = withoutReadLimits(connection, stopping.signal);
   logged = [];
 });
 afterEach(async () => {
@@ -101,6 +104,8 @@ describe('with stale caches and no way to read', () => {
     ['reset connections', { type: 'reset' }, 'does not answer'],
     ['a server that hangs', { type: 'hang' }, 'does not answer'],
   ])('%s: stays ready, and refuses what needs them with the reason', async (_, effect, reason) => {
+    // Without an answer, the limit is what ends a read.
+    if (effect.type !== 'error') client = connection;
     await start();
     await lose({ effect });
     const why = (kind: string) => `the webhook's copy of ${kind} is out of date, and the API server ${reason}`;
