@@ -14,8 +14,7 @@ it('counts nodes by phase, including one that missed its deadline, until the poo
   const counts = async (): Promise<string> =>
     [...(await metrics.text()).matchAll(pattern)].map(([, phase, count]) => `${count} ${phase}`).join(', ');
   const reaches = async (wanted: string): Promise<void> => {
-    for (let attempt = 0; attempt < 1000 && (await counts()) !== wanted; attempt += 1) await sleep(20);
-    expect(await counts()).toBe(wanted);
+    while ((await counts()) !== wanted) await sleep(20);
   };
   world = await startPoolWorld({ agents: false });
   world.startController({ updateTimeout: '1s' }, { metrics });

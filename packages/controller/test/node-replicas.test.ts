@@ -154,30 +154,17 @@ describe('an outage of the API server', () => {
     expect(replica.error).toMatchObject({ code: 503 });
   });
 
-  it('does not count as silence for the replica that reconnects first', async () => {
+  it.each([
+    ['every request', cutOff],
+    ['only writes', refuseWrites],
+  ])('that refuses %s does not count as silence for the replica that reconnects first', async (_, refuse) => {
     const policy = { updateTimeout: '4m' };
     await start('one', { policy, flashMinutes: 3 });
     await flashing();
     const other = await start('two', { policy });
     await pass(1);
-    const endForOne = cutOff('one');
-    const endForTwo = cutOff('two');
-    await pass(8);
-    endForTwo();
-    await pass(1);
-    endForOne();
-    await until(() => other.plan?.isComplete);
-    expect([summary(), other.plan?.isComplete]).toEqual([['one v2 finished'], true]);
-  });
-
-  it('that refuses only writes does not count as silence either', async () => {
-    const policy = { updateTimeout: '4m' };
-    await start('one', { policy, flashMinutes: 3 });
-    await flashing();
-    const other = await start('two', { policy });
-    await pass(1);
-    const endForOne = refuseWrites('one');
-    const endForTwo = refuseWrites('two');
+    const endForOne = refuse('one');
+    const endForTwo = refuse('two');
     await pass(8);
     endForTwo();
     await pass(1);

@@ -4,6 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { type Node, resources } from '@gardener-inplace/api';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
+import { createVirtualTime } from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { type NodeRolloutOptions, runNodeRollout } from '../src/index.js';
@@ -77,7 +78,11 @@ describe('warnings', () => {
 
   it('an update that is aborted at its timeout keeps its own error', async () => {
     const update = (_: Node, __: string, signal: AbortSignal) => once(signal, 'abort').then(refused);
-    await runNodeRollout(optionsWith({ update, policy: { updateTimeout: '1s' } }));
+    // In real time, the timeout might pass before the update has begun.
+    const time = createVirtualTime();
+    const options = optionsWith({ client: time.observe(client), clock: time.clock, update, policy: { updateTimeout: '1s' } });
+    let hasEnded = false;
+    await Promise.all([runNodeRollout(options).finally(() => (hasEnded = true)), time.runUntil(() => hasEnded)]);
     expect(printed.join()).toContain('failed: the update did not finish in time: fetch failed: connect ECONNREFUSED');
   });
 

@@ -1,22 +1,18 @@
-import { setTimeout } from 'node:timers/promises';
+// The option `update` of `runNodeRollout`. Time is virtual, so no limit passes because the machine is busy.
+import { once } from 'node:events';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';
-import { type Clock, createKubeClient, systemClock } from '@gardener-inplace/kube-runtime';
+import { createKubeClient, sleep } from '@gardener-inplace/kube-runtime';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import type { NodesPlan } from '@gardener-inplace/rollout';
+import { createVirtualTime } from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { type NodeRolloutOptions, runNodeRollout, sendWrites } from '../src/index.js';
 
 type Update = NonNullable<NodeRolloutOptions['update']>;
 
-/** Ten times as fast. */
-const clock: Clock = {
-  now: systemClock.now,
-  monotonic: () => systemClock.monotonic() * 10,
-  startTimer: (milliseconds, callback) => systemClock.startTimer(milliseconds / 10, callback),
-};
-
+let time: ReturnType<typeof createVirtualTime>;
 let cluster: TestCluster;
 let stops: (() => Promise<unknown>)[];
 let calls: string[];
@@ -29,10 +25,20 @@ const register = (name: string): unknown =>
     metadata: { name, labels: { pool: 'metal' } },
     status: { conditions: [{ type: 'Ready', status: 'True' }] },
   });
-const aborted = (signal: AbortSignal): Promise<void> => setTimeout(1e9, undefined, { signal });
+const seconds = (count: number): Promise<void> => sleep(time.clock, count * 1000);
+const until = (condition: () => unknown): Promise<void> => time.runUntil(() => Boolean(condition()));
+
+async function aborted(signal: AbortSignal): Promise<void> {
+  if (!signal.aborted) await once(signal, 'abort');
+  signal.throwIfAborted();
+}
 
 beforeEach(async () => {
-  [cluster, stops, calls, plan] = [await startTestCluster(), [], [], undefined];
+  time = createVirtualTime();
+  cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
+  stops = [];
+  calls = [];
+  plan = undefined;
   for (const name of ['a', 'b']) register(name);
 });
 
@@ -42,28 +48,26 @@ afterEach(async () => {
 });
 
 async function start(update: Update = () => undefined, more: Partial<NodeRolloutOptions> = {}) {
-  const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
+  const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: 'firmware' });
+  const client = time.observe(connection);
   const stopping = new AbortController();
   const counted: Update = (found, target, signal) => {
     calls.push(`${nameOf(found)}@${target}${found.spec?.unschedulable ? '' : ' uncordoned'}`);
     return update(found, target, signal);
   };
-  const pool = { client, clock, labels: { pool: 'metal' }, lease: { namespace: 'kube-system', name: 'metal' }, target: 'v2' };
+  const pool = { client, clock: time.clock, labels: { pool: 'metal' }, lease: { namespace: 'kube-system', name: 'metal' }, target: 'v2' };
   const running = runNodeRollout(
     { ...pool, update: counted, onApplied: (applied) => void (plan = applied), onWarning: () => undefined, ...more },
     stopping.signal,
   );
   const stop = async (): Promise<void> => {
     stopping.abort();
-    await running;
-    await client.close();
+    let hasEnded = false;
+    await Promise.all([running.finally(() => (hasEnded = true)), until(() => hasEnded)]);
+    await connection.close();
   };
   stops.push(stop);
   return { client, stop };
-}
-
-async function until(condition: () => unknown): Promise<void> {
-  while (!condition()) await setTimeout(20);
 }
 
 const completion = (): Promise<void> => until(() => plan?.isComplete);
@@ -77,13 +81,14 @@ async function retry(name: string, client: Parameters<typeof sendWrites>[1]): Pr
 }
 
 it('two replicas call it once for each node, amid heartbeats and lost answers, although it outlasts a sign of life', async () => {
-  const beating = setInterval(
-    () => ['a', 'b'].map((name) => change(name, { status: { nodeInfo: { bootID: String(Math.random()) } } })),
-    100,
-  );
-  stops.push(async () => clearInterval(beating));
+  const beat = (): void => ['a', 'b'].forEach((name) => change(name, { status: { nodeInfo: { bootID: String(Math.random()) } } }));
+  const beatEverySecond = (): void => void time.clock.startTimer(1000, () => (beat(), beatEverySecond()));
+  beatEverySecond();
+  // The clock waits for requests, so only these fall between a read and its write.
+  let requests = 0;
+  cluster.onRequest(() => void ((requests += 1) % 7 === 0 && beat()));
   const update: Update = async (found) => {
-    await setTimeout(nameOf(found) === 'a' ? 3000 : 0);
+    await seconds(nameOf(found) === 'a' ? 30 : 0);
     cluster.faults.add({ match: { verb: 'patch', resource: 'nodes' }, times: 1, effect: { type: 'error', code: 500, afterWrite: true } });
   };
   await Promise.all([start(update), start(update)]);
@@ -94,7 +99,7 @@ it('two replicas call it once for each node, amid heartbeats and lost answers, a
 it('records the outcome after an outage of the API server, which no other replica takes for a crash', async () => {
   const update: Update = (found) => {
     const end = nameOf(found) === 'a' ? cluster.faults.add({ effect: { type: 'error', code: 503 } }) : undefined;
-    void setTimeout(3000).then(end);
+    void seconds(30).then(end);
   };
   await Promise.all([start(update), start(update)]);
   await completion();
@@ -131,9 +136,9 @@ it('the end of an attempt that has timed out does not count against its retry', 
 it('an update that makes its node register again is not repeated, by no replica', async () => {
   const update: Update = async (found) => {
     cluster.store.remove(resources.nodes, { name: nameOf(found) });
-    await setTimeout(300);
+    await seconds(3);
     register(nameOf(found));
-    await setTimeout(1500);
+    await seconds(15);
   };
   await Promise.all([start(update), start(update)]);
   await completion();
@@ -144,9 +149,10 @@ it('a new target waits for the call that has timed out, whichever replica makes 
   let [target, atOnce, most] = ['v2', 0, 0];
   const update: Update = async (found, version) => {
     most = Math.max(most, (atOnce += 1));
-    await (version === 'v2'
-      ? until(() => decodeNode(node(nameOf(found))).marks.claim?.target === 'v3').then(() => setTimeout(1500))
-      : undefined);
+    if (version === 'v2') {
+      while (decodeNode(node(nameOf(found))).marks.claim?.target !== 'v3') await seconds(1);
+      await seconds(15);
+    }
     atOnce -= 1;
   };
   await Promise.all([1, 2].map(() => start(update, { target: () => target, policy: { updateTimeout: '5s' } })));
@@ -157,7 +163,7 @@ it('a new target waits for the call that has timed out, whichever replica makes 
 });
 
 it('a stop waits for the update and records its success', async () => {
-  const { stop } = await start((_, __, signal) => aborted(signal).catch(() => setTimeout(200)));
+  const { stop } = await start((_, __, signal) => aborted(signal).catch(() => seconds(2)));
   await until(() => calls.length > 0);
   await stop();
   expect(decodeNode(node('a')).phase).toBe('Succeeded');
