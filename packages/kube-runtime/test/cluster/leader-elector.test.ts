@@ -41,7 +41,7 @@ const lease = () =>
 
 describe('§13.3 two replicas over the wire', () => {
   it('one leads; on SIGTERM it releases and the other follows', async () => {
-    // By default, a pause of one real second would cost the leader its lease.
+    // The lease cannot run out, so only its release lets the other follow.
     const lasting = { leaseMilliseconds: 3_600_000, renewDeadlineMilliseconds: 1_800_000 };
     const a = await candidate('a', lasting);
     await until(() => a.state() === 'leading');

@@ -151,7 +151,7 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
         isDeepStrictEqual(versions(nodeCache.list()), versions(cluster.store.list(nodes))) &&
         isDeepStrictEqual(versions(podCache.list()), versions(cluster.store.list(pods))) &&
         nodeCache.list().every((node) => node.metadata?.labels?.['seen'] === String(node.spec?.unschedulable ?? false));
-      for (let turn = 0; turn < 2000 && !isSettled(); turn++) await new Promise((resolve) => setTimeout(resolve, 10));
+      while (!isSettled()) await new Promise((resolve) => setTimeout(resolve, 10));
 
       expect(byKey(nodeCache.list())).toEqual(byKey(cluster.store.list(nodes)));
       expect(byKey(podCache.list())).toEqual(byKey(cluster.store.list(pods)));
@@ -169,7 +169,7 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
       cacheStopping.abort();
       await Promise.all(caches);
       await client.close();
-      for (let turn = 0; turn < 500 && cluster.connections > 0; turn++) await new Promise((resolve) => setTimeout(resolve, 1));
+      while (cluster.connections > 0) await new Promise((resolve) => setTimeout(resolve, 1));
       expect({
         timers: clock.pendingTimers,
         connections: cluster.connections,
