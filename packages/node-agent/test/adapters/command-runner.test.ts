@@ -36,7 +36,7 @@ const script = (name: string, lines: string): string => {
 const request = (command: string, change: Partial<CommandRequest> = {}): CommandRequest => ({
   command,
   args: [],
-  deadlineMilliseconds: 10_000,
+  deadlineMilliseconds: 600_000,
   attempt: `test-${root}`,
   ...change,
 });
@@ -91,7 +91,7 @@ describe('the OS update command', () => {
   it('is killed if it ignores the request to end', async () => {
     await timeOut(`trap '' TERM; touch "$INPLACE_ROOT/begun"; sleep 300`);
     expect(await commands.isRunning(`test-${root}`)).toBe(false);
-  }, 60_000);
+  });
 
   it.each([
     ['a child in its session', '', true],

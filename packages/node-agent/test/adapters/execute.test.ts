@@ -5,7 +5,7 @@ import { errorDetail } from '../../src/problems/error-detail.js';
 it.each(['log', 'error'])('a signed URL that is longer than the quoted output (console.%s) stays secret', async (stream) => {
   const environment = { TEXT: `Get "https://images.example/blob?token=${'x'.repeat(3000)}&signature=SECRET": timeout` };
   const script = `console.${stream}(process.env.TEXT); process.exitCode = 1`;
-  const options = { deadlineMilliseconds: 50_000, environment, discardsOutput: true };
+  const options = { deadlineMilliseconds: 600_000, environment, discardsOutput: true };
   const detail = await execute([process.execPath], ['-e', script], options).catch(errorDetail);
   expect(detail).toContain('"https://images.example/blob": timeout');
 });

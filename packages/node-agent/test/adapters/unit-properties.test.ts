@@ -52,7 +52,9 @@ describe('systemctl', () => {
     ['refuses the job while an earlier start runs', 'exit 1', 'ActiveState=activating', 'UNIT_FAILED'],
   ])('%s', async (_, restart, shown, code) => {
     const program = ['sh', '-c', `if [ "$0" = show ]; then printf '${shown}'; else ${restart}; fi`];
-    await expect(createSystemctl({ program, deadlineMilliseconds: 2000 }).restart('a.service')).rejects.toMatchObject({
+    // Only a call that blocks needs its deadline to pass.
+    const deadlineMilliseconds = restart.includes('sleep') ? 2000 : 600_000;
+    await expect(createSystemctl({ program, deadlineMilliseconds }).restart('a.service')).rejects.toMatchObject({
       problem: { code },
     });
   });

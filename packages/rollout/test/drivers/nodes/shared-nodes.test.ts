@@ -274,4 +274,4 @@ it('any pools finish within their limits, also with crashes and with leaders tha
     }),
     { numRuns: 15 },
   );
-}, 120_000);
+});
