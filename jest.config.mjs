@@ -76,6 +76,7 @@ export default {
   testTimeout: 600_000,
   // A worker that has run hundreds of files needs more than the default 500 ms to exit. One with a leaked handle is still reported.
   workerGracefulExitTimeout: 10_000,
+  testSequencer: join(root, 'scripts/jest-sequencer.mjs'),
   collectCoverageFrom: ['packages/*/src/**/*.ts'],
   coverageReporters: ['text-summary', 'lcov'],
   reporters: ['default', join(root, 'scripts/jest-summary.mjs')],

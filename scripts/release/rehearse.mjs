@@ -58,6 +58,7 @@ const reportFailure = (error) => {
   return 1;
 };
 
+/** @returns {{ all: boolean, keep: boolean, help: boolean, only: string } | undefined} */
 const readOptions = (args) => {
   const flag = { type: 'boolean', default: false };
   try {

@@ -7,22 +7,22 @@ import { shortRunFlags } from './v8-flags.mjs';
 /**
  * @typedef {object} Check
  * @property {string} about
- * @property {(args?: string[]) => Promise<number>} run
+ * @property {(args: string[], stdio?: import('node:child_process').StdioOptions) => Promise<number>} run
  * @property {true} [isQuick] `npm test` runs it; `npm run test:all` also runs the others
  */
 
 /** @type {(file: string, ...fixed: string[]) => Check['run']} */
 const program =
   (file, ...fixed) =>
-  (args = []) =>
-    node([...shortRunFlags, inRoot(file), ...fixed, ...args]);
+  (args, stdio) =>
+    node([...shortRunFlags, inRoot(file), ...fixed, ...args], { stdio });
 
 /** @type {Readonly<Record<string, Check>>} */
 export const checks = {
   format: { about: 'formatting, which `npx oxfmt` corrects', run: program('node_modules/oxfmt/bin/oxfmt', '--check'), isQuick: true },
   lint: { about: 'oxlint, with types', run: program('node_modules/oxlint/bin/oxlint'), isQuick: true },
   packages: { about: 'the tarballs, as a user installs and loads them', run: program('scripts/check-packages.mjs') },
-  generated: { about: 'generated files are up to date', run: checkGenerated },
+  generated: { about: 'generated files are up to date', run: (_args, stdio) => checkGenerated(stdio) },
   api: { about: 'no export, command, flag or configuration key is lost', run: program('tools/public-api/dist/main.js') },
   floors: { about: 'imports between packages and folders, and cycles', run: program('tools/floors/dist/main.js') },
   knip: { about: 'unused files, exports and dependencies', run: program('node_modules/knip/bin/knip.js', '--no-progress') },

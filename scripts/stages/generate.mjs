@@ -7,7 +7,7 @@ import { shortRunFlags } from './v8-flags.mjs';
 const generators = 'tools/generators';
 const floors = 'tools/floors';
 
-const run = (group, flags) => node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags]);
+const run = (group, flags, stdio) => node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags], { stdio });
 
 /** With `--check`, the package graph is left to the check of the floors. */
 const pages = async (flags) => {
@@ -16,7 +16,7 @@ const pages = async (flags) => {
 };
 
 /** `npm run generate -- --check`, where everything is built already. */
-export const checkGenerated = async () => Math.max(await run('sources', ['--check']), await run('pages', ['--check']));
+export const checkGenerated = async (stdio) => Math.max(await run('sources', ['--check'], stdio), await run('pages', ['--check'], stdio));
 
 /** Types are checked by the build that follows: until the sources are written, the packages may not compile. */
 const compileGenerators = () => node([inRoot('node_modules/typescript/bin/tsc'), '-p', inRoot(generators), '--noCheck']);

@@ -1,7 +1,9 @@
 // `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that one run shows all there is to mend.
+import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { build } from './build.mjs';
 import { checks } from './checks.mjs';
 import { jest } from './jest.mjs';
+import { inRoot } from './root.mjs';
 import { stage } from './stage.mjs';
 
 const quickChecks = Object.keys(checks).filter((name) => checks[name].isQuick);
@@ -13,6 +15,28 @@ const leftOutOfQuick = [
   'Run everything with `npm run test:all`, some tests with `npm test -- PATTERN`, or one check with `npm run check -- NAME`.',
   realPrograms,
 ];
+
+/**
+ * Runs checks one after the other while jest runs, because each uses a single core.
+ * @returns {[string, () => Promise<number>][]} for each, a stage that prints its output in one piece
+ */
+const startBesideJest = (names) => {
+  let previous = Promise.resolve(0);
+  return names.map((name) => {
+    const file = inRoot('.cache', `check-${name}-${process.pid}.log`);
+    const output = openSync(file, 'w');
+    const ended = previous.then(() => checks[name].run([], ['ignore', output, output]));
+    previous = ended;
+    const report = async () => {
+      const code = await ended;
+      closeSync(output);
+      process.stdout.write(readFileSync(file));
+      rmSync(file);
+      return code;
+    };
+    return [name, report];
+  });
+};
 
 /**
  * The last line counts tests; a check other than jest that fails adds one failure.
@@ -28,8 +52,13 @@ const runTests = async ({ names, jestArgs, level, notes = [] }) => {
   };
   const built = await build({ types: true });
   const codes = [['build', built]];
-  const stages = [...names.map((name) => [name, () => checks[name].run()]), ['jest', jestStage]];
-  for (const [title, work] of built === 0 ? stages : []) codes.push([title, await stage(title, work)]);
+  const runAll = async (stages) => {
+    for (const [title, work] of stages) codes.push([title, await stage(title, work)]);
+  };
+  if (built === 0) {
+    await runAll(quickChecks.filter((name) => names.includes(name)).map((name) => [name, () => checks[name].run([])]));
+    await runAll([['jest', jestStage], ...startBesideJest(otherChecks.filter((name) => names.includes(name)))]);
+  }
 
   const failures = codes.filter(([, code]) => code !== 0);
   const others = failures.filter(([title]) => title !== 'jest').length;

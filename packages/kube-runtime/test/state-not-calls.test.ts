@@ -20,16 +20,16 @@ const listensToCalls = /\bjest\s*\.\s*(?:fn|mock|unstable_mockModule|spyOn|repla
 
 /** What leaves no state behind that a test could look at. */
 const leavesNoState: Readonly<Record<string, string>> = {
-  'packages/admission/test/server.test.ts': 'the limit of four seconds, which nobody wants to wait for',
+  'packages/admission/test/server.slow.test.ts': 'the limit of four seconds, which nobody wants to wait for',
   'packages/cli/test/bad-versions/endpoint.ts': 'a request on its way, which virtual time has to wait for',
   'packages/controller/test/calls/commands.test.ts': 'the timeout of a command, which must not pass before the command has started',
   'packages/controller/test/calls/requests.test.ts': 'a machine that sleeps, and the proxy variable of the process',
-  'packages/controller/test/node-rollout-first-try.test.ts': 'what is written to standard error',
-  'packages/controller/test/planner-facts.test.ts': 'what the planners are given, and how often they are asked',
+  'packages/controller/test/node-rollout-first-try.slow.test.ts': 'what is written to standard error',
+  'packages/controller/test/planner-facts.slow.test.ts': 'what the planners are given, and how often they are asked',
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
-  'packages/kube-runtime/test/client/watch.test.ts': 'the keep-alive of a socket, which can not be read',
+  'packages/kube-runtime/test/client/watch.slow.test.ts': 'the keep-alive of a socket, which can not be read',
   'packages/node-agent/test/pools/reports.test.ts': 'the random part of a pause',
-  'packages/test-cluster/test/cluster.test.ts': 'a warning of the process',
+  'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
 };
 
 describe('§12.2 the state of the world is asserted, not the calls', () => {

@@ -1,4 +1,4 @@
-// Stories that end in every way, for stories.test.ts to run in a jest of their own.
+// Stories that end in every way, for stories.slow.test.ts to run in a jest of their own.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, test } from '@jest/globals';
 import { type Check, Unavailable } from '../../src/checks/check.js';
