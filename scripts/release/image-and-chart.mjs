@@ -7,7 +7,7 @@ import { published } from '../packages/pack.mjs';
 import { readJson } from '../stages/root.mjs';
 import { startOciRegistry } from './oci-registry.mjs';
 import { runIn, writeFiles } from './sandbox.mjs';
-import { programs } from './versions.mjs';
+import { baseTag, programs } from './versions.mjs';
 
 /** Loaded late, because the rehearsal builds them first. */
 const fromSuites = (path) => import(`../../tests/suites/dist/e2e/${path}.js`);
@@ -25,9 +25,8 @@ const workloads = ['Deployment', 'DaemonSet'].map((kind) => ({
   namespaced: true,
 }));
 
-/** Keeps buildah's images and Helm's files in the folder, and the maintainer's logins away from both. */
-const environmentIn = async (folder) => {
-  const helm = await (await fromSuites('kubeadm/cluster/supplies')).findHelm();
+/** Keeps buildah's images and Helm's files in the folder, and the maintainer's logins away from both. The host stands in for Docker Hub. */
+const environmentIn = (folder, host, helm) => {
   // Without root, overlays cannot be mounted for others to read.
   const driver = process.getuid() === 0 ? 'overlay' : 'vfs';
   const storage = `[storage]
@@ -39,10 +38,12 @@ rootless_storage_path = "${folder}/storage"
 [storage.options.overlay]
 skip_mount_home = "true"
 `;
-  writeFiles(folder, { 'storage.conf': storage });
+  const registries = `[[registry]]\nprefix = "docker.io"\nlocation = "${host}"\ninsecure = true\n`;
+  writeFiles(folder, { 'storage.conf': storage, 'registries.conf': registries, 'docker/config.json': {} });
   return {
     PATH: [dirname(helm), process.env.PATH].join(delimiter),
     CONTAINERS_STORAGE_CONF: join(folder, 'storage.conf'),
+    CONTAINERS_REGISTRIES_CONF: join(folder, 'registries.conf'),
     BUILDAH_ISOLATION: 'chroot',
     DOCKER_CONFIG: join(folder, 'docker'),
     HELM_CACHE_HOME: join(folder, 'helm'),
@@ -58,8 +59,7 @@ const pushStandInBase = async ({ folder, host, buildah }) => {
     await commitStandInBase(buildah, join(folder, `base-${arch}`), `localhost/base:${arch}`, arch);
     await buildah('manifest', 'add', 'bases', `containers-storage:localhost/base:${arch}`);
   }
-  await buildah('manifest', 'push', '--tls-verify=false', '--all', 'bases', `docker://${host}/node:stand-in`);
-  return `${host}/node:stand-in`;
+  await buildah('manifest', 'push', '--tls-verify=false', '--all', 'bases', `docker://${host}/library/node:${baseTag()}`);
 };
 
 const checkImages = async ({ host, buildah }, version, results) => {
@@ -139,14 +139,15 @@ export const publishImageAndChart = async ({ folder: home, repository }) => {
   const { installPrograms } = await fromSuites('real-node/parts/requirements');
   await installPrograms({ buildah: 'buildah', 'docker-registry': 'docker-registry' }, console.log);
   const folder = join(home, 'oci');
-  const env = await environmentIn(folder);
+  const helm = await (await fromSuites('kubeadm/cluster/supplies')).findHelm();
   const { host, stop } = await startOciRegistry(join(folder, 'registry'));
+  const env = environmentIn(folder, host, helm);
   const place = { folder, host, env, buildah: (...args) => runIn(folder, ['buildah', ...args], env) };
   try {
-    const base = await pushStandInBase(place);
+    await pushStandInBase(place);
     const output = join(folder, 'output');
     const settings = { GITHUB_REPOSITORY: 'example/rehearsal', RELEASE_REGISTRY: `${host}/team`, GITHUB_OUTPUT: output };
-    const publish = () => runIn(repository, ['node', 'scripts/release/publish-image.mjs', `--base=${base}`], { ...env, ...settings });
+    const publish = () => runIn(repository, ['node', 'scripts/release/publish-image.mjs'], { ...env, ...settings });
     await publish();
     assert.match(await publish(), /published already/);
 

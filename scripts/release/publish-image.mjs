@@ -2,7 +2,6 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { execute } from '../packages/execute.mjs';
 import { install } from '../stages/install.mjs';
 import { inRoot, root } from '../stages/root.mjs';
@@ -24,23 +23,13 @@ const isPublished = async (release) => {
 };
 
 /** @returns {Promise<string>} the digest of the list of both images */
-const pushImage = async ({ image, version, source, commit, isPlainHttp }, base) => {
+const pushImage = async ({ image, version, source, commit, isPlainHttp }) => {
   const list = `localhost/release-${process.pid}`;
   const tls = `--tls-verify=${!isPlainHttp}`;
   const labels = Object.entries({ version, source, revision: commit }).map(
     ([key, value]) => `--label=org.opencontainers.image.${key}=${value}`,
   );
-  const bases = base === undefined ? [] : [`--build-arg=BUILD_BASE=${base}`, `--build-arg=BASE=${base}`];
-  await mustRun('buildah', [
-    'build',
-    tls,
-    '--layers',
-    '--platform=linux/amd64,linux/arm64',
-    `--manifest=${list}`,
-    ...labels,
-    ...bases,
-    root,
-  ]);
+  await mustRun('buildah', ['build', tls, '--layers', '--platform=linux/amd64,linux/arm64', `--manifest=${list}`, ...labels, root]);
   const digestFile = join(out, 'image-digest');
   await mustRun('buildah', ['manifest', 'push', tls, '--all', '--rm', `--digestfile=${digestFile}`, list, `docker://${image}:${version}`]);
   return readFileSync(digestFile, 'utf8').trim();
@@ -61,20 +50,17 @@ const pushChart = async (release) => {
 };
 
 await asCommand(async () => {
-  // The rehearsal has no access to the Dockerfile's base, and names another.
-  const { values } = parseArgs({ options: { base: { type: 'string' } } });
+  if (process.argv.length > 2) throw new Error('publish-image.mjs takes no arguments. See docs/maintainers/releasing.md.');
   requireVersions();
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
   const release = { ...readSettings(process.env), version: programVersion(), commit };
-  if (values.base !== undefined && !release.isPlainHttp)
-    throw new Error('--base is for a registry on loopback: the SBOM names the base of the Dockerfile.');
   if (await isPublished(release)) return console.log(`The image and the chart ${release.version} are published already.`);
   if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
 
   rmSync(out, { recursive: true, force: true });
   mkdirSync(out, { recursive: true });
   writeFileSync(join(out, 'sbom.cdx.json'), `${JSON.stringify(await sbomOf(release), null, 2)}\n`);
-  const digest = await pushImage(release, values.base);
+  const digest = await pushImage(release);
   const chartDigest = await pushChart({ ...release, digest });
 
   // The workflow attests these.

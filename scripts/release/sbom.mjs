@@ -1,22 +1,16 @@
 // The release's software bill of materials, in CycloneDX. It comes from the lock file, because no scanner can see what a bundle contains.
-import { readFileSync } from 'node:fs';
 import { execute } from '../packages/execute.mjs';
 import { findPnpm, published } from '../packages/pack.mjs';
-import { inRoot, root } from '../stages/root.mjs';
+import { root } from '../stages/root.mjs';
 import { product } from './settings.mjs';
+import { agentNode, baseTag } from './versions.mjs';
 
 const component = (type, name, version, purl) => ({ type, name, version, purl, 'bom-ref': purl });
 
-const versionIn = (file, pattern) => {
-  const version = pattern.exec(readFileSync(inRoot(file), 'utf8'))?.[1];
-  if (version === undefined) throw new Error(`${file} has lost its version of Node.`);
-  return version;
-};
-
 /** What the lock file does not know: the base of the image, and the Node inside the agent's executable. */
 const runtimes = () => {
-  const base = versionIn('Dockerfile', /^FROM \S+\/node:(\S+) AS base$/m);
-  const node = versionIn('tools/agent-binary/src/node-release.ts', /nodeVersion = '([\d.]+)'/);
+  const base = baseTag();
+  const node = agentNode();
   return [
     component('container', 'node', base, `pkg:docker/library/node@${base}`),
     component('platform', 'node', node, `pkg:generic/node@${node}`),

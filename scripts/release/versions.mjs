@@ -31,3 +31,16 @@ export const requireVersions = () => {
   if (versionedChart() !== readFileSync(inRoot(chartFolder, 'Chart.yaml'), 'utf8'))
     throw new Error(`The chart does not have the version of the programs. ${help}`);
 };
+
+/** @type {(file: string, pattern: RegExp) => string} */
+const nodeIn = (file, pattern) => {
+  const version = pattern.exec(readFileSync(inRoot(file), 'utf8'))?.[1];
+  if (version === undefined) throw new Error(`${file} has lost its version of Node.`);
+  return version;
+};
+
+/** The tag of the image `node` that ours is built on. */
+export const baseTag = () => nodeIn('Dockerfile', /^FROM \S+\/node:(\S+) AS base$/m);
+
+/** The version of Node inside the agent's executable. */
+export const agentNode = () => nodeIn('tools/agent-binary/src/node-release.ts', /nodeVersion = '([\d.]+)'/);
