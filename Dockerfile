@@ -1,13 +1,14 @@
 # One image for the controller, the webhook, the conductor and the agent's installer: see docs/install.md.
-ARG BUILD_BASE=build-base
-ARG BASE=base
+ARG BUILD_BASE
+ARG BASE
 
 # The defaults of those two. They are stages, because Dependabot updates an image only where FROM names it.
+# As the default of an ARG, older versions of buildah would take a stage's name for that of an image.
 FROM --platform=$BUILDPLATFORM docker.io/library/node:24.24.0-slim AS build-base
 FROM docker.io/library/node:24.24.0-slim AS base
 
 # Nothing of the target's platform runs here: the programs are plain JavaScript, and the agent is injected into a released Node.
-FROM --platform=$BUILDPLATFORM ${BUILD_BASE} AS build
+FROM --platform=$BUILDPLATFORM ${BUILD_BASE:-build-base} AS build
 WORKDIR /source
 COPY . .
 # Versions come from the lock file.
@@ -24,7 +25,7 @@ RUN node node_modules/typescript/bin/tsc --build tools/agent-binary \
   && node tools/agent-binary/dist/main.js --arch "$TARGETARCH" --out /app/bin
 
 # Nothing runs in this stage, so building for another platform needs no emulation.
-FROM ${BASE}
+FROM ${BASE:-base}
 LABEL org.opencontainers.image.title="gardener-inplace" \
   org.opencontainers.image.description="In-place node updates: the controller, the webhook, the node agent and kubectl inplace" \
   org.opencontainers.image.licenses="Apache-2.0"

@@ -32,6 +32,6 @@ it('changesets releases the programs of the image together', () => {
 });
 
 it('the Dockerfile pins each base to the same exact version', () => {
-  const bases = readFileSync(inRoot('Dockerfile'), 'utf8').match(/(?<=^FROM .*)\S+:\S+/gm) ?? [];
+  const bases = readFileSync(inRoot('Dockerfile'), 'utf8').match(/(?<=^FROM .*)\S+\/\S+/gm) ?? [];
   expect([...new Set(bases)]).toEqual([expect.stringMatching(/\/node:\d+\.\d+\.\d+-slim$/)]);
 });
