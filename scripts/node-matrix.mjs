@@ -3,6 +3,11 @@ import { installNode, otherNodes } from './packages/nodes.mjs';
 import { since } from './stages/duration.mjs';
 import { jest } from './stages/jest.mjs';
 
+if (process.argv.length > 2) {
+  console.log(`Usage: npm run check -- node-matrix\n\nRuns all tests of jest on Node ${otherNodes.join(', ')}.`);
+  process.exit(process.argv[2] === '--help' ? 0 : 1);
+}
+
 const sum = { passed: 0, failed: 0, skipped: 0 };
 for (const version of otherNodes.toReversed()) {
   console.log(`[${since()}] Node ${version}`);

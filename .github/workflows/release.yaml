@@ -83,13 +83,13 @@ jobs:
       - name: Log in to the registry
         env:
           REGISTRY: ${{ needs.ready.outputs.registry }}
-          USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
+          USERNAME: ${{ vars.REGISTRY_USERNAME || github.actor }}
           # GitHub's token goes to no registry but GitHub's.
           PASSWORD: ${{ secrets.REGISTRY_PASSWORD || (needs.ready.outputs.registry == 'ghcr.io' && github.token) || '' }}
         run: printenv PASSWORD | docker login "$REGISTRY" --username "$USERNAME" --password-stdin
       - id: push
         run: node scripts/release/publish-image.mjs
-      - if: steps.push.outputs.image != ''
+      - if: steps.push.outputs.image-digest != ''
         uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: sbom
@@ -100,7 +100,7 @@ jobs:
   # A job of its own: it runs no code of the repository, and can be repeated with the digests of the first attempt.
   attest:
     needs: [ready, image]
-    if: needs.image.outputs.image != ''
+    if: needs.image.outputs.image-digest != ''
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     environment: registry
@@ -115,7 +115,7 @@ jobs:
       - name: Log in to the registry
         env:
           REGISTRY: ${{ needs.ready.outputs.registry }}
-          USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
+          USERNAME: ${{ vars.REGISTRY_USERNAME || github.actor }}
           # GitHub's token goes to no registry but GitHub's.
           PASSWORD: ${{ secrets.REGISTRY_PASSWORD || (needs.ready.outputs.registry == 'ghcr.io' && github.token) || '' }}
         run: printenv PASSWORD | docker login "$REGISTRY" --username "$USERNAME" --password-stdin
@@ -144,7 +144,8 @@ jobs:
 
   # Last, because npm never takes a version back.
   publish:
-    needs: image
+    needs: [image, attest]
+    if: ${{ !cancelled() && needs.image.result == 'success' && contains(fromJSON('["success", "skipped"]'), needs.attest.result) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: npm

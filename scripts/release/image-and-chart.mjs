@@ -94,7 +94,8 @@ const checkSbom = (repository, version) => {
   const { bomFormat, serialNumber, metadata, components } = readJson(join(repository, '.cache/release/sbom.cdx.json'));
   assert.deepEqual([bomFormat, typeof serialNumber, metadata.component.version], ['CycloneDX', 'string', version]);
   const listed = components.map(({ purl }) => decodeURIComponent(purl));
-  const manifests = published().map(({ folder }) => readJson(join(repository, 'packages', folder, 'package.json')));
+  const inImage = published().filter(({ folder }) => !['simulation', 'state-machine', 'test-cluster'].includes(folder));
+  const manifests = inImage.map(({ folder }) => readJson(join(repository, 'packages', folder, 'package.json')));
   const starts = [
     ...manifests.map(({ name, version: own }) => `pkg:npm/${name}@${own}`),
     ...manifests.flatMap(({ dependencies = {} }) => Object.keys(dependencies).map((name) => `pkg:npm/${name}@`)),
@@ -105,6 +106,7 @@ const checkSbom = (repository, version) => {
     starts.filter((start) => !listed.some((purl) => purl.startsWith(start))),
     [],
   );
+  assert.equal(listed.filter((purl) => purl.includes('/@gardener-inplace/')).length, inImage.length);
   assert.equal(new Set(listed).size, listed.length);
 };
 

@@ -14,10 +14,17 @@ const out = inRoot('.cache/release');
 
 const helm = (args, { isPlainHttp }) => execute('helm', [...args, ...(isPlainHttp ? ['--plain-http'] : [])]);
 
-/** The chart goes last. So a version without one is unfinished, and its image may be replaced. */
+/**
+ * The chart goes last, so a version without one is unfinished and may be replaced. So may what an earlier attempt of the workflow has
+ * pushed before it failed: only what this attempt pushes gets its provenance.
+ */
 const isPublished = async (release) => {
-  const { ok, stderr } = await helm(['show', 'chart', `oci://${release.charts}/${product}`, `--version=${release.version}`], release);
-  if (ok) return true;
+  const { ok, stdout, stderr } = await helm(
+    ['show', 'chart', `oci://${release.charts}/${product}`, `--version=${release.version}`],
+    release,
+  );
+  const isOfEarlierAttempt = Number(process.env.GITHUB_RUN_ATTEMPT) > 1 && stdout.includes(release.commit);
+  if (ok) return !isOfEarlierAttempt;
   if (stderr.includes(`${product}:${release.version}: not found`)) return false;
   throw new Error(`Cannot tell whether the chart ${release.version} is published. Is Helm installed, and are you logged in?\n${stderr}`);
 };

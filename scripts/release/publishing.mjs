@@ -1,4 +1,4 @@
-// The maintainer's side: the real `release:version` and `release:publish`, run in the sandbox's copy of the repository.
+// The maintainer's side: the real `release:version` and publish.mjs, run in the sandbox's copy of the repository.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, readdirSync } from 'node:fs';

@@ -1,9 +1,9 @@
-// The release's software bill of materials, in CycloneDX. It comes from the lock file, because no scanner can see what a bundle contains.
+// The image's software bill of materials, in CycloneDX. It comes from the lock file, because no scanner can see what a bundle contains.
 import { execute } from '../packages/execute.mjs';
-import { findPnpm, published } from '../packages/pack.mjs';
+import { findPnpm, published, withDependencies } from '../packages/pack.mjs';
 import { root } from '../stages/root.mjs';
 import { product } from './settings.mjs';
-import { agentNode, baseTag } from './versions.mjs';
+import { agentNode, baseTag, programs } from './versions.mjs';
 
 const component = (type, name, version, purl) => ({ type, name, version, purl, 'bom-ref': purl });
 
@@ -19,16 +19,22 @@ const runtimes = () => {
 
 /**
  * @param {{ version: string, source: string }} release
- * @returns {Promise<object>} our packages, all that they need at run time, and the runtimes
+ * @returns {Promise<object>} the programs, all that they need at run time, and the runtimes
  */
 export const sbomOf = async ({ version, source }) => {
-  const args = ['sbom', '--sbom-format=cyclonedx', '--sbom-spec-version=1.6', '--prod', '--filter=./packages/*'];
+  const args = [
+    'sbom',
+    '--sbom-format=cyclonedx',
+    '--sbom-spec-version=1.6',
+    '--prod',
+    ...programs.map((folder) => `--filter=./packages/${folder}`),
+  ];
   const { ok, stdout, stderr } = await execute(await findPnpm(), args, { cwd: root });
   if (!ok) throw new Error(`pnpm could not list the dependencies: ${stderr}`);
   const { metadata, components, dependencies, ...head } = JSON.parse(stdout);
 
   // pnpm lists only the packages of ours that another one needs, and names the private root as the whole.
-  const ours = published().map(({ name, manifest }) => ({
+  const ours = withDependencies(published().filter(({ folder }) => programs.includes(folder))).map(({ name, manifest }) => ({
     ...component('library', name, manifest.version, `pkg:npm/${name.replace('@', '%40')}@${manifest.version}`),
     licenses: [{ license: { id: manifest.license } }],
   }));

@@ -47,7 +47,7 @@ const singles = {
   'agent-crashes': { about: 'the node agent, killed at every step', run: suite('agent-crashes') },
   'node-matrix': {
     about: 'all tests of jest, on the other supported versions of Node',
-    run: afterBuild('node-matrix', () => node([inRoot('scripts/node-matrix.mjs')])),
+    run: afterBuild('node-matrix', (args) => node([inRoot('scripts/node-matrix.mjs'), ...args])),
   },
   release: { about: 'a rehearsal of a release, with registries on loopback', run: rehearse },
 };

@@ -9,7 +9,7 @@ import { stage } from './stage.mjs';
 const quickChecks = Object.keys(checks).filter((name) => checks[name].isQuick);
 const otherChecks = Object.keys(checks).filter((name) => !checks[name].isQuick);
 
-const realPrograms = 'Suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
+const realPrograms = 'The manual and the suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
 const leftOutOfQuick = [
   `Left out: the files named *.slow.test.ts, and the checks ${otherChecks.join(', ')}.`,
   'Run everything with `npm run test:all`, some tests with `npm test -- PATTERN`, or one check with `npm run check -- NAME`.',
@@ -74,7 +74,7 @@ export const test = (args) =>
 
 const usage = `Usage: npm run test:all [-- --rest]
 
-Runs every check and every test of jest.
+Runs every test of jest, and the checks ${Object.keys(checks).join(', ')}.
   --rest  run only what npm test leaves out`;
 
 /** @param {string[]} args */

@@ -11,6 +11,7 @@
  * @property {number} [limit] in minutes, if it needs more than the usual
  * @property {Stage['needs']} [needs]
  * @property {readonly Stage[]} [builds] what is built once per machine, outside the suite's time
+ * @property {true} [needsConda] it fetches programs from conda-forge
  * @property {true} [isTiming] it measures, so publishing does not wait for it
  * @property {string} [notOnGitHub] what it needs that GitHub's runners lack
  */
@@ -83,6 +84,7 @@ export const suites = [
     name: 'e2e',
     after: '`declared-features`, `admission`, `simulation`, chart',
     command: 'npm run e2e -- declared-features manifests webhook-down drain prometheus monitoring chart helm-wait life --require',
+    needsConda: true,
     builds: [controlPlane],
   },
   {
@@ -110,6 +112,7 @@ export const suites = [
     command: 'npm run check -- release',
     long: 'npm run check -- release --all',
     limit: 40,
+    needsConda: true,
     builds: [controlPlane],
   },
   {

@@ -17,8 +17,8 @@ const stageTable = table(
 );
 const suiteTable = table(
   ['Suite', 'Run it when you change', 'Needs', 'Long form'],
-  suites.map(({ name, after, long, needs, builds, notOnGitHub }) => {
-    const needed = [(needs === 'Go' || builds !== undefined) && 'Go', notOnGitHub].filter(Boolean).join(', ');
+  suites.map(({ name, after, long, needs, needsConda, builds, notOnGitHub }) => {
+    const needed = [(needs === 'Go' || builds !== undefined) && 'Go', needsConda && 'micromamba', notOnGitHub].filter(Boolean).join(', ');
     return [`\`${name}\``, after, needed, long === undefined ? '' : 'yes'];
   }),
 );

@@ -26,8 +26,12 @@ const usage = `npm run check -- oracle [${subjects.map(({ name }) => name).join(
 const main = async (): Promise<number> => {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { count: { type: 'string' }, seed: { type: 'string', default: '1' } },
+    options: { count: { type: 'string' }, seed: { type: 'string', default: '1' }, help: { type: 'boolean', short: 'h' } },
   });
+  if (values.help) {
+    console.log(usage);
+    return 0;
+  }
   const unknown = positionals.find((name) => !subjects.some((subject) => subject.name === name));
   const numbers = [values.count ?? '1', values.seed].map(Number);
   if (unknown !== undefined || numbers[0] === 0 || !numbers.every((number) => Number.isSafeInteger(number) && number >= 0)) {

@@ -73,7 +73,7 @@ export function supportProblems(support: Support): readonly string[] {
   return [
     ...(['gardener', 'kubernetes'] as const)
       .filter((name) => support[name].at(-1) !== pins[name])
-      .map((name) => `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`pnpm ${name} ${pins[name]}\``),
+      .map((name) => `the oracle uses ${name} ${pins[name]}, unlike ${supportFile}: run \`npm run upkeep -- ${name} ${pins[name]}\``),
     ...support.kubernetes
       .filter((version) => readPorted()[minorOf(version)]?.library !== version.replace(/^1/, 'v0'))
       .map(

@@ -5,7 +5,16 @@ import { ControlPlaneProblem } from './problem.js';
 const closing = (passed: number, failed: number, skipped: number): void =>
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
 
+const usage = `usage: npm run control-plane
+
+Builds etcd and Kubernetes with Go, once per machine. It takes no arguments.`;
+
 const main = async (): Promise<number> => {
+  const [argument] = process.argv.slice(2);
+  if (argument !== undefined) {
+    console.log(usage);
+    return argument === '--help' ? 0 : 1;
+  }
   const found = findControlPlane();
   switch (found.from) {
     case 'nowhere':
