@@ -31,8 +31,9 @@ const allFiles = '<rootDir>/test/**/*.test.ts';
 const slowFiles = '<rootDir>/test/**/*.slow.test.ts';
 
 /** `npm test` leaves out the slow files; see docs/maintainers/testing.md. A jest that a test starts chooses for itself. */
-const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[process.env.JEST_LEVEL] ?? [allFiles];
+const level = process.env.JEST_LEVEL;
 delete process.env.JEST_LEVEL;
+const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[level] ?? [allFiles];
 
 /** Coverage counts sources, and the other flags follow changes to them. */
 const needsSources = process.argv.some((flag) =>
@@ -68,8 +69,8 @@ const project = (folder) => ({
 export default {
   rootDir: root,
   projects: tested.map(project),
-  // Many tests wait for a process or a socket, so one more worker than cores keeps the cores busy.
-  maxWorkers: Math.min(availableParallelism() + 1, 8),
+  // Many tests wait for a process or a socket, the slow ones most. More workers than cores keep the cores busy.
+  maxWorkers: Math.min(availableParallelism() + (level === 'quick' ? 1 : 2), 8),
   // ES modules of finished files are never freed, and a large heap makes collecting garbage and starting processes slow.
   workerIdleMemoryLimit: '800MB',
   // A busy machine makes tests slow, not wrong; one that hangs still ends. No test sets a lower limit.

@@ -18,6 +18,9 @@ import { since } from './stages/duration.mjs';
 
 const say = (line) => console.log(`[${since()}] ${line}`);
 
+/** So that one process loads all entries. */
+const asOnePackage = (packed) => [{ entries: packed.flatMap(({ entries }) => entries) }];
+
 const elsewhere = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-')));
 const problems = [];
 /** @type {(packed: any[]) => [string, () => string[] | Promise<string[]>][]} */
@@ -29,7 +32,10 @@ const steps = (packed) => [
   ['the tarballs install in an empty folder', () => installTarballs(packed, elsewhere, say)],
   ['an import costs what it uses', () => checkImportCosts(elsewhere, say)],
   ['every entry loads as ESM and as CJS', () => loadEntries(packed, elsewhere)],
-  ...otherNodes.map((version) => [`and on Node ${version}`, async () => loadEntries(packed, elsewhere, await installNode(version))]),
+  ...otherNodes.map((version) => [
+    `and on Node ${version}`,
+    async () => loadEntries(asOnePackage(packed), elsewhere, await installNode(version)),
+  ]),
   ['entries load and tests run in a CommonJS project of jest, without a flag', () => jestInCommonJS(packed, elsewhere)],
   ['every command is there', () => checkCommands(packed, elsewhere)],
   ['every entry type-checks in an ESM and in a CJS consumer', () => typeCheckConsumers(packed, elsewhere)],

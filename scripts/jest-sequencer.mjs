@@ -1,7 +1,7 @@
 import Sequencer from '@jest/test-sequencer';
 
 /** Each of these takes about a minute or more. */
-const longest = /\/(?:bad-versions|node-replicas|stored-rollouts|interruption|stories|every-function)\.slow\.test\.ts$/;
+const longest = /\/(?:bad-versions|node-replicas|stored-rollouts|interruption|stories|every-function|drain-loop)\.slow\.test\.ts$/;
 
 /** A fresh clone has no timings, so jest would order the files by size, and might end with a long one on a single core. */
 export default class LongestFirst extends Sequencer {

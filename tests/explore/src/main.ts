@@ -5,11 +5,12 @@ import { runMutations } from './mutations/run-mutations.js';
 import { exploreAll } from './pool.js';
 import type { Outcome } from './search/finding.js';
 
-const usage = `usage: npm run check -- explore [--deep] [--seed N] [--only TEXT] [--states N] [--minutes N] | --mutations
+const usage = `usage: npm run check -- explore [--deep] [--seed N] [--only TEXT] [--except TEXT] [--states N] [--minutes N] | --mutations
 
   --deep       what takes hours
   --seed       of the walks, 1 by default
   --only       pools or mutations whose name contains this text; each line of a run begins with the name
+  --except     leave out the pools whose name contains this text
   --states     visit at most N states of each pool, the same on every machine; random walks are not limited
   --minutes    end after so long, smallest pools first; by default every pool is explored
   --mutations  break the state machine on purpose, and see that it is found`;
@@ -20,6 +21,7 @@ const { values } = parseArgs({
     seed: { type: 'string', default: '1' },
     mutations: { type: 'boolean', default: false },
     only: { type: 'string', default: '' },
+    except: { type: 'string' },
     states: { type: 'string' },
     minutes: { type: 'string' },
     help: { type: 'boolean', short: 'h', default: false },
@@ -53,9 +55,10 @@ async function run(): Promise<boolean> {
     return false;
   }
   const all = [...configurationsFor(values.deep), ...conductorConfigurations(values.deep)];
-  const asked = all.filter(({ name }) => name.includes(values.only));
+  const isLeftOut = (name: string): boolean => values.except !== undefined && name.includes(values.except);
+  const asked = all.filter(({ name }) => name.includes(values.only) && !isLeftOut(name));
   if (asked.length === 0) {
-    console.error([`no pool has ${JSON.stringify(values.only)} in its name; there are:`, ...all.map(({ name }) => `  ${name}`)].join('\n'));
+    console.error(['no pool has such a name; there are:', ...all.map(({ name }) => `  ${name}`)].join('\n'));
     return false;
   }
   const subject = import.meta.resolve('@gardener-inplace/state-machine');
