@@ -14,6 +14,7 @@ import { closingLine, judge } from './verdict.mjs';
  * @property {string} command words separated by spaces; no shell reads them
  * @property {number} minutes a stage that takes longer has hung, and fails
  * @property {Program | 'upstream' | undefined} [needs] a program to install first, or upstream's files, without which some tests skip
+ * @property {boolean} [inBackground] the later stages don't wait for it, and its output follows theirs
  *
  * @typedef {object} RunOptions
  * @property {boolean} maySkip whether a stage may skip checks for lack of a program that cannot be installed
@@ -88,6 +89,24 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
 };
 
 /**
+ * @param {Stage} stage
+ * @param {Required<RunOptions>} options
+ * @returns {() => Promise<Outcome>} prints the output so far, and then follows the stage to its end
+ */
+const startInBackground = (stage, options) => {
+  let held = '';
+  /** @type {(text: string) => void} */
+  let write = (text) => void (held += text);
+  options.write(`\n#### ${stage.title}: started in the background\n`);
+  const ended = runStage(stage, { ...options, write: (text) => write(text) });
+  return () => {
+    write = options.write;
+    write(held);
+    return ended;
+  };
+};
+
+/**
  * @param {readonly Outcome[]} outcomes
  * @param {number} begun
  */
@@ -131,8 +150,13 @@ export const runStages = async (stages, given) => {
   /** @type {Outcome[]} */
   const outcomes = [];
   options.write(`#### plan: ${stages.map(({ title }) => title).join(', ')}\n`);
-  for (const stage of stages)
-    outcomes.push(options.signal.aborted ? { ...interrupted, title: stage.title } : await runStage(stage, options));
+  const background = [];
+  for (const stage of stages) {
+    if (options.signal.aborted) outcomes.push({ ...interrupted, title: stage.title });
+    else if (stage.inBackground) background.push(startInBackground(stage, options));
+    else outcomes.push(await runStage(stage, options));
+  }
+  for (const follow of background) outcomes.push(await follow());
   options.write(`${summaryOf(outcomes, begun).join('\n')}\n`);
   if (outcomes.some(({ result }) => result === 'FAILED')) return 1;
   rmSync(options.logs, { recursive: true, force: true });

@@ -13,7 +13,11 @@ const betweenMarkers = (name) => new RegExp(`(?<=<!-- ${name}: written by .* -->
 const stages = parseStages(/<<'STAGES'\n([^]*)\nSTAGES\n/.exec(readFileSync(inRoot('.ci/run'), 'utf8'))?.[1] ?? '');
 const stageTable = table(
   ['Stage', 'Command', 'Fails after'],
-  stages.map(({ title, command, minutes }) => [title, `\`${command}\``, `${minutes} min`]),
+  stages.map(({ title, command, minutes, inBackground }) => [
+    inBackground ? `${title}, in the background` : title,
+    `\`${command}\``,
+    `${minutes} min`,
+  ]),
 );
 const suiteTable = table(
   ['Suite', 'Run it when you change', 'Needs', 'Long form'],

@@ -7,9 +7,9 @@ import { readArguments } from '../suites/verify.mjs';
 
 describe('the table of .ci/run', () => {
   it('has a stage per line', () => {
-    expect(parseStages('# title\nnpm test | 20 |  | npm test\n\nbrowser | 5 | Chromium | npm run browser\n')).toEqual([
-      { title: 'npm test', minutes: 20, needs: undefined, command: 'npm test' },
-      { title: 'browser', minutes: 5, needs: 'Chromium', command: 'npm run browser' },
+    expect(parseStages('# title\nnpm test | 20 |  | npm test\n\nbrowser | 5 | Chromium | npm run browser | in the background\n')).toEqual([
+      { title: 'npm test', minutes: 20, needs: undefined, command: 'npm test', inBackground: false },
+      { title: 'browser', minutes: 5, needs: 'Chromium', command: 'npm run browser', inBackground: true },
     ]);
   });
 
@@ -21,6 +21,7 @@ describe('the table of .ci/run', () => {
     'a | 1e9 | | true',
     'a | 1 | Rust | true',
     'a | 1 | |',
+    'a | 1 | | in the background',
     'a | 1 | | ls | wc',
     'a | 1 | | true && false',
     'a | 1 | | sh -c "exit 1"',

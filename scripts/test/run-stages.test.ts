@@ -68,6 +68,31 @@ describe('a stage', () => {
   });
 });
 
+describe('a stage in the background', () => {
+  const waitFor = (name: string) => `until [ -e ${join(folder, name)} ]; do sleep 0.05; done`;
+
+  it('runs beside the later stages, and prints after them', async () => {
+    const { code, output, closing } = await run([
+      stage(`echo early; touch ${folder}/begun; ${waitFor('later')}; sleep 0.3; echo late; ${passing}`, { title: 'a', inBackground: true }),
+      stage(`${waitFor('begun')}; echo between; touch ${folder}/later`, { title: 'b' }),
+    ]);
+    expect([code, closing]).toEqual([0, '3 passed, 0 failed, 0 skipped']);
+    expect(output.match(/^(early|between|late)$/gm)).toEqual(['between', 'early', 'late']);
+  });
+
+  it('fails the run', async () => {
+    const { code, closing } = await run([stage('exit 3', { title: 'a', inBackground: true }), stage(passing)]);
+    expect([code, closing]).toEqual([1, '2 passed, 1 failed, 0 skipped']);
+  });
+
+  it('ends when the run is interrupted', async () => {
+    const stopping = new AbortController();
+    const write = (text: string) => void (text.includes('ready') && stopping.abort());
+    const stages = [stage('sleep 900', { title: 'a', inBackground: true }), stage('echo ready; sleep 900')];
+    expect((await run(stages, { write, signal: stopping.signal })).code).toBe(1);
+  });
+});
+
 describe('a stage that hangs', () => {
   it.each([
     ['sleeps', 'sleep 600'],
