@@ -1,4 +1,4 @@
-// `node scripts/release/publish.mjs [flags of npm publish]`: publishes the versions that npm does not have yet, and tags each.
+// `node scripts/release/publish.mjs [--dry-run] [--provenance]`: publishes the versions that npm does not have yet, and tags each.
 // pnpm packs, which replaces `workspace:` ranges. npm publishes: `changeset publish` would call pnpm, and pass on no --provenance.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -46,6 +46,10 @@ const readRepository = () => {
   }
 };
 
+// npm ignores a flag that it does not know, and never takes a version back.
+const flags = process.argv.slice(2);
+if (flags.some((flag) => flag !== '--dry-run' && flag !== '--provenance'))
+  fail('Usage: node scripts/release/publish.mjs [--dry-run] [--provenance]\n\nSee docs/maintainers/releasing.md.');
 const repository = readRepository();
 if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) process.exit(1);
 
@@ -53,9 +57,11 @@ if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) pr
 const all = withDependencies(published());
 const onNpm = await Promise.all(all.map(isOnNpm));
 const pending = all.filter((_, index) => !onNpm[index]);
+const tagged = pending.map(releaseOf).filter((release) => git('tag', '--list', release) !== '');
+if (tagged.length > 0)
+  fail(`These tags name versions that npm does not have. Delete them with \`git tag -d\` first:\n${tagged.join('\n')}`);
 const scratch = mkdtempSync(join(tmpdir(), 'gardener-inplace-publish-'));
 process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
-const flags = process.argv.slice(2);
 const isDryRun = flags.includes('--dry-run') || process.env.npm_config_dry_run === 'true';
 for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
   unpackWithAddress(pkg, join(scratch, pkg.folder), repository);

@@ -30,6 +30,7 @@ export const changelogEntry = (repository, folder) =>
 
 /** @param {Sandbox} sandbox */
 export const version = async ({ repository }) => {
+  await assert.rejects(runIn(repository, ['npm', 'run', 'release:version', '--dry-run']), /has no dry run/);
   await runIn(repository, ['npm', 'run', 'release:version']);
   for (const { folder, name, manifest } of published()) {
     if (manifest.version === '0.0.0') assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
@@ -40,8 +41,8 @@ export const version = async ({ repository }) => {
 };
 
 /** The workflow's command, in the workflow's environment. It lacks --provenance, which would write to Sigstore's public log. */
-const publishAsWorkflow = async (repository, registry, major) =>
-  runIn(repository, ['node', 'scripts/release/publish.mjs'], {
+const publishAsWorkflow = async (repository, registry, major, ...flags) =>
+  runIn(repository, ['node', 'scripts/release/publish.mjs', ...flags], {
     ...(await withNpm(major)),
     GITHUB_ACTIONS: 'true',
     GITHUB_REPOSITORY: 'example/rehearsal',
@@ -61,8 +62,16 @@ export const publish = async ({ repository, registry, npmrc }) => {
   }
   assert.equal((await runIn(repository, ['npm', 'config', 'get', `${scope}:registry`])).trim(), registry, 'npm would publish elsewhere');
 
-  await publishAsWorkflow(repository, registry, 11);
   const expected = sorted(published().map(({ name, folder }) => `${name}@${manifestIn(repository, folder).version}`));
+  await assert.rejects(publishAsWorkflow(repository, registry, 11), /uncommitted changes/);
+  await commitAll(repository, 'Publish to the sandbox');
+  await assert.rejects(publishAsWorkflow(repository, registry, 11, '--dryrun'), /Usage/);
+  await runIn(repository, ['git', 'tag', expected.at(-1)]);
+  await assert.rejects(publishAsWorkflow(repository, registry, 11), /tags name versions that npm does not have/);
+  await runIn(repository, ['git', 'tag', '--delete', expected.at(-1)]);
+  assert.deepEqual(await releasesIn(registry), []);
+
+  await publishAsWorkflow(repository, registry, 11);
   assert.deepEqual(await releasesIn(registry), expected);
   assert.deepEqual(sorted((await runIn(repository, ['git', 'tag'])).trim().split('\n')), expected);
 };
@@ -81,6 +90,7 @@ export const publishFix = async ({ repository, registry, project }) => {
   writeFiles(repository, { '.changeset/fix.md': `---\n'${name}': patch\n---\n\nA rehearsed fix.\n` });
   await commitAll(repository, 'Fix validation');
   await runIn(repository, ['npm', 'run', 'release:version']);
+  await commitAll(repository, 'Release the fix');
   await publishAsWorkflow(repository, registry, 12);
   assert.deepEqual(await releasesIn(registry), sorted([...before, ...next]));
   const { version: fixed } = manifestIn(repository, 'cli');

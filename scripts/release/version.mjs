@@ -5,7 +5,7 @@ import { findPnpm, published } from '../packages/pack.mjs';
 import { install } from '../stages/install.mjs';
 import { inRoot } from '../stages/root.mjs';
 import { asCommand, mustRun } from './command.mjs';
-import { changesets, chartFolder, programVersion, versionedChart } from './versions.mjs';
+import { changesets, chartFolder, programVersion, readChart, versionedChart } from './versions.mjs';
 
 const releasedBy = (file) => {
   const [, header = ''] = readFileSync(inRoot('.changeset', file), 'utf8').split(/^---\s*$/m);
@@ -24,11 +24,13 @@ const addChangesetsForInlined = () => {
 };
 
 await asCommand(async () => {
-  if (process.argv.length > 2) throw new Error('release:version takes no arguments. See docs/maintainers/releasing.md.');
+  // Without a `--`, npm takes --dry-run for its own, and runs the script anyway.
+  if (process.argv.length > 2 || process.env.npm_config_dry_run === 'true')
+    throw new Error('release:version takes no arguments, and has no dry run. See docs/maintainers/releasing.md.');
   if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
   addChangesetsForInlined();
   await mustRun(inRoot('node_modules/.bin/changeset'), ['version']);
   await mustRun(await findPnpm(), ['install', '--lockfile-only']);
-  writeFileSync(inRoot(chartFolder, 'Chart.yaml'), versionedChart());
+  writeFileSync(inRoot(chartFolder, 'Chart.yaml'), versionedChart(readChart(), programVersion()));
   console.log(`The programs, the image and the chart have version ${programVersion()}.`);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
 import { readSettings } from '../release/settings.mjs';
-import { programs } from '../release/versions.mjs';
+import { programs, versionedChart } from '../release/versions.mjs';
 import { inRoot, readJson } from '../stages/root.mjs';
 
 const GITHUB_REPOSITORY = 'Example/nodes';
@@ -23,13 +23,23 @@ it.each(['team', 'https://registry.example', 'oci://registry.example/a', 'regist
   (RELEASE_REGISTRY) => expect(() => readSettings({ GITHUB_REPOSITORY, RELEASE_REGISTRY })).toThrow('Set RELEASE_REGISTRY'),
 );
 
-it.each([undefined, '', 'nodes', 'https://example.com/a/b'])('the repository %j is refused', (repository) =>
-  expect(() => readSettings({ GITHUB_REPOSITORY: repository })).toThrow('Set GITHUB_REPOSITORY'),
+it.each([undefined, '', 'nodes', 'https://example.com/a/b', 'example/nodes.git', '../..', 'example/..'])(
+  'the repository %j is refused',
+  (repository) => expect(() => readSettings({ GITHUB_REPOSITORY: repository })).toThrow('Set GITHUB_REPOSITORY'),
 );
 
 it('changesets releases the programs of the image together', () => {
   expect(readJson(inRoot('.changeset/config.json')).fixed).toContainEqual(programs.map((folder) => `@gardener-inplace/${folder}`));
 });
+
+it('the chart gets the version twice', () => {
+  expect(versionedChart('name: a\nversion: 0.1.0\nappVersion: 0.1.0\n', '1.2.3')).toBe("name: a\nversion: 1.2.3\nappVersion: '1.2.3'\n");
+});
+
+it.each(['', 'version: 1.2.3\n', 'appVersion: 1.2.3\n', 'version: 1.2.3\n=======\nversion: 1.2.4\nappVersion: 1.2.3\n'])(
+  'the chart %j is refused',
+  (chart) => expect(() => versionedChart(chart, '1.2.3')).toThrow('Chart.yaml must have'),
+);
 
 it('the Dockerfile pins each base to the same exact version', () => {
   const bases = readFileSync(inRoot('Dockerfile'), 'utf8').match(/(?<=^FROM .*)\S+\/\S+/gm) ?? [];
