@@ -40,7 +40,7 @@ export const floors = [
 /** What the tests of any package may import too: the stand-ins, and the objects that they speak of. */
 const inAnyTest = ['api', 'test-cluster', 'simulation'];
 
-/** The folders of a package, lowest first. A folder imports none that comes after it. */
+/** The folders of a package, lowest first. A folder imports only those before it. */
 const layers = {
   'node-state': ['objects', 'node', 'public', 'protocol'],
   rollout: ['objects', 'node', 'policy', 'drain', 'core', 'drivers', 'public', 'reading'],
@@ -75,7 +75,7 @@ const layerRules = Object.entries(layers).flatMap(([name, folders]) =>
       'layers',
       'A folder imports only those before it in `layers` of .dependency-cruiser.mjs.',
       { path: `^packages/${name}/src/${folder}/` },
-      { path: `^packages/${name}/src/${anyOf([...folders.slice(index + 1), 'index'])}[/.]` },
+      { path: `^packages/${name}/src/`, pathNot: `^packages/${name}/src/${anyOf(folders.slice(0, index + 1))}/` },
     ),
   ),
 );

@@ -46,6 +46,8 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     [`${rollout}/node`, "import '../policy/keys.js';", 'layers'],
     [`${rollout}/core`, "import '../policy/keys.js';"],
     [`${rollout}/core`, "import '../index.js';", 'layers'],
+    [`${rollout}/unlisted/helper.ts`, 'void 0;'],
+    [`${rollout}/core`, "import '../unlisted/helper.js';", 'layers'],
     [`${rollout}/drivers/nodes/plan.ts`, "import '../../policy/keys.js';"],
     [`${rollout}/drivers/nodes`, "import './plan.js';"],
     [`${rollout}/drivers/machines`, "import '../nodes/plan.js';", 'drivers-apart'],
