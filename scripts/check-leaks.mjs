@@ -1,4 +1,4 @@
-// Looks through every tracked file for what must not be published: paths of somebody's machine, the registry it happens
+// Looks through every file that git would add for what must not be published: paths of somebody's machine, the registry it happens
 // to use, addresses that we don't own, lock files of npm, focused or skipped tests, properties without end, and reminders
 // of unfinished work.
 import { execFileSync } from 'node:child_process';
@@ -67,12 +67,10 @@ const findings = (file) => {
 };
 
 const deleted = new Set(output('git', 'ls-files', '-z', '--deleted').split('\0'));
-const files = output('git', 'ls-files', '-z')
+const files = output('git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard')
   .split('\0')
   .filter((file) => file !== '' && !deleted.has(file));
 const found = files.flatMap(findings);
 found.forEach((line) => console.log(line));
-console.log(
-  files.length === 0 ? 'no git repository here: nothing to look through' : `${files.length} tracked files: ${found.length} leaks`,
-);
+console.log(files.length === 0 ? 'no git repository here: nothing to look through' : `${files.length} files: ${found.length} leaks`);
 process.exitCode = found.length === 0 ? 0 : 1;

@@ -32,6 +32,10 @@ export const jest = async (args = [], { node = process.execPath, level = '' } = 
   });
   const counts = readCounts();
   rmSync(file, { force: true });
-  const isUnexplained = code !== 0 && counts.failed === 0;
-  return { code, ...counts, failed: isUnexplained ? 1 : counts.failed };
+  // Jest passes if `-t` matches no test.
+  const isAllSkipped = code === 0 && counts.passed === 0 && counts.skipped > 0;
+  if (isAllSkipped) console.error('Every test was skipped, so nothing was checked.');
+  const exitCode = isAllSkipped ? 1 : code;
+  const isUnexplained = exitCode !== 0 && counts.failed === 0;
+  return { code: exitCode, ...counts, failed: isUnexplained ? 1 : counts.failed };
 };

@@ -81,6 +81,8 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
   /** @type {Outcome} */
   const outcome = { ...verdict, title, took: since(begun), details: [] };
   if (verdict.result === 'FAILED') {
+    // The stage, or another of the same title, may have removed the folder.
+    mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, 'output.txt'), output);
     outcome.details = [`\n#### logs of ${title}`, ...logEnds(folder), 'end of output.txt:', ...lastLines(output, 30)];
   } else rmSync(folder, { recursive: true, force: true });

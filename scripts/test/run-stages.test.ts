@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
+import { logsVariable } from '../suites/logs.mjs';
 import { type RunOptions, runStages, type Stage } from '../suites/run-stages.mjs';
 
 let folder: string;
@@ -40,6 +41,7 @@ describe('a stage', () => {
     ['counts its checks', `echo "9 passed, 9 failed, 9 skipped"; ${passing}; echo done`, 0, 'passed', '2 passed, 0 failed, 0 skipped'],
     ['differs on purpose', 'echo "2 passed, 0 failed, 3 differ"', 0, 'passed', '5 passed, 0 failed, 0 skipped'],
     ['exits with 3', 'exit 3', 1, 'FAILED: exit code 3', '0 passed, 1 failed, 0 skipped'],
+    ['removes its logs and fails', `rm -r "$${logsVariable}"; exit 3`, 1, 'FAILED: exit code 3', '0 passed, 1 failed, 0 skipped'],
     ['is killed', 'kill -9 $$', 1, 'FAILED: exit code 137', '0 passed, 1 failed, 0 skipped'],
     ['fails after its closing line', `${passing}; exit 1`, 1, 'FAILED: exit code 1', '2 passed, 1 failed, 0 skipped'],
     ['hides failures', 'echo "1 passed, 2 failed, 0 skipped"', 1, 'FAILED: it reported failures', '1 passed, 2 failed, 0 skipped'],

@@ -73,10 +73,24 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
   }
 }
 
-const { values, positionals } = parseArgs({
-  options: { form: { type: 'boolean' }, keep: { type: 'string' }, only: { type: 'string' } },
-  allowPositionals: true,
-});
+const usage = `Usage: npm run check -- docs [PAGE...] [--form] [--only real-cluster | no-real-cluster] [--keep FOLDER]
+
+Checks the form of the pages and runs their blocks. See docs/maintainers/documentation.md.`;
+
+function readArguments() {
+  try {
+    return parseArgs({
+      options: { form: { type: 'boolean' }, keep: { type: 'string' }, only: { type: 'string' } },
+      allowPositionals: true,
+    });
+  } catch (error) {
+    const isHelp = process.argv.includes('--help');
+    console.log(isHelp ? usage : `${(error as Error).message}\n${usage}`);
+    return process.exit(isHelp ? 0 : 1);
+  }
+}
+
+const { values, positionals } = readArguments();
 if (![undefined, 'real-cluster', 'no-real-cluster'].includes(values.only)) {
   console.error(`--only takes real-cluster or no-real-cluster, not "${values.only}"`);
   process.exit(1);

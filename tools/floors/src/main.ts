@@ -1,7 +1,6 @@
 // `node main.js [--draw]`, in the root of the repository. Checks the imports, or for `npm run generate` only draws the package graph.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { parseArgs } from 'node:util';
 import { format } from 'dependency-cruiser';
 import { blindSpots } from './blind-spots.js';
 import { cruiseFolders } from './cruise.js';
@@ -44,7 +43,11 @@ async function check(): Promise<string[]> {
   ];
 }
 
-const { values } = parseArgs({ options: { draw: { type: 'boolean', default: false } } });
-const problems = await (values.draw ? draw() : check());
+const args = process.argv.slice(2);
+if (args.some((arg) => arg !== '--draw')) {
+  console.log('Usage: npm run check -- floors\n\nChecks all imports against .dependency-cruiser.mjs.');
+  process.exit(args.includes('--help') ? 0 : 1);
+}
+const problems = await (args.includes('--draw') ? draw() : check());
 for (const problem of problems) console.log(`error: ${problem}`);
 process.exitCode = problems.length === 0 ? 0 : 1;
