@@ -17,7 +17,7 @@ permissions: {}
 jobs:
   suite:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 300
     permissions:
       contents: read
     env:

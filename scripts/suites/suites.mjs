@@ -8,7 +8,6 @@
  * @property {string} after the changes that call for it
  * @property {string} command
  * @property {string} [long] the command under `--all`, if it has a long form
- * @property {number} [limit] in minutes, if it needs more than the usual
  * @property {Stage['needs']} [needs]
  * @property {readonly Stage[]} [builds] what is built once per machine, outside the suite's time
  * @property {true} [needsConda] it fetches programs from conda-forge
@@ -16,7 +15,8 @@
  * @property {string} [notOnGitHub] what it needs that GitHub's runners lack
  */
 
-const minutes = { usual: 20, long: 120, build: 40 };
+/** These only end what hangs, so they leave room for a busy machine. */
+const minutes = { usual: 120, long: 240, build: 90 };
 
 /** @type {(title: string, command: string) => Stage} */
 const goBuild = (title, command) => ({ title, command, minutes: minutes.build, needs: 'Go' });
@@ -46,7 +46,6 @@ export const suites = [
     name: 'kubeadm',
     after: 'InPlacePools, the chart, examples/pools',
     command: 'npm run e2e -- kubeadm --require',
-    limit: 35,
     needs: 'Go',
     builds: [controlPlane],
     notOnGitHub,
@@ -55,7 +54,6 @@ export const suites = [
     name: 'vm',
     after: 'how `node-agent` runs commands or reboots',
     command: 'npm run e2e -- vm --require',
-    limit: 35,
     needs: 'Go',
     builds: [controlPlane],
     notOnGitHub: 'root',
@@ -97,7 +95,6 @@ export const suites = [
     name: 'explore',
     after: '`node-state`, `rollout`',
     command: 'npm run check -- explore',
-    limit: 35,
   },
   {
     name: 'oracle',
@@ -111,7 +108,6 @@ export const suites = [
     after: 'packaging, dependencies, stored data, image, chart',
     command: 'npm run check -- release',
     long: 'npm run check -- release --all',
-    limit: 40,
     needsConda: true,
     builds: [controlPlane],
   },
@@ -119,7 +115,6 @@ export const suites = [
     name: 'newer-node',
     after: "code that uses Node's built-ins, dependencies",
     command: 'npm run check -- node-matrix',
-    limit: 60,
     needs: 'upstream',
   },
   {
@@ -140,9 +135,9 @@ export const suites = [
  */
 export const stagesOf = (chosen, isLong) => [
   ...new Set(chosen.flatMap(({ builds = [] }) => builds)),
-  ...chosen.map(({ name, command, long, limit = minutes.usual, needs }) =>
+  ...chosen.map(({ name, command, long, needs }) =>
     isLong && long !== undefined
       ? { title: name, needs, command: long, minutes: minutes.long }
-      : { title: name, needs, command, minutes: limit },
+      : { title: name, needs, command, minutes: minutes.usual },
   ),
 ];

@@ -41,22 +41,22 @@ describe('verify', () => {
 
   it('builds what the named suites need once, before them', () => {
     expect(plan(['server-conformance', 'interop'])).toEqual([
-      'build Kubernetes, 40 min: npm run control-plane',
-      'build Gardener, 40 min: npm run interop -- --build',
-      'interop, 20 min: npm run interop',
-      'server-conformance, 20 min: npm run check -- server-conformance',
+      'build Kubernetes, 90 min: npm run control-plane',
+      'build Gardener, 90 min: npm run interop -- --build',
+      'interop, 120 min: npm run interop',
+      'server-conformance, 120 min: npm run check -- server-conformance',
     ]);
   });
 
   it('runs every suite if none is named', () => {
-    expect(plan([])).toEqual(expect.arrayContaining(suites.map(({ name, command, limit = 20 }) => `${name}, ${limit} min: ${command}`)));
+    expect(plan([])).toEqual(expect.arrayContaining(suites.map(({ name, command }) => `${name}, 120 min: ${command}`)));
   });
 
   it.each([
     ['after --', ['bench', 'explore', '--all'], {}],
     ['that npm has taken for its own', ['bench', 'explore'], { npm_config_all: 'true' }],
   ])('runs the long forms for an --all %s', (_, args, env) => {
-    expect(plan(args, env)).toEqual(['explore, 35 min: npm run check -- explore', 'bench, 120 min: npm run bench']);
+    expect(plan(args, env)).toEqual(['explore, 120 min: npm run check -- explore', 'bench, 240 min: npm run bench']);
   });
 
   it.each([
