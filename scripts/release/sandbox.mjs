@@ -41,7 +41,7 @@ const environment = {
  */
 export const runIn = async (cwd, [program, ...args], env = {}) => {
   const withTools = ['pnpm', 'yarn'].includes(program) && { PATH: [join(toolsFolder, 'node_modules/.bin'), ...path].join(delimiter) };
-  const { ok, stdout, stderr } = await execute(program, args, { cwd, env: { ...environment, ...withTools, ...env }, timeout: 900_000 });
+  const { ok, stdout, stderr } = await execute(program, args, { cwd, env: { ...environment, ...withTools, ...env }, timeout: 3_600_000 });
   if (!ok) throw new Error(`\`${[program, ...args].join(' ')}\` failed:\n${stdout.slice(-3000)}${stderr.slice(-3000)}`);
   return stdout;
 };
