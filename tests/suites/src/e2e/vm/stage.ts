@@ -27,8 +27,8 @@ export interface Parts {
 
 export const nodeName = 'vm';
 
-/** An emulated machine takes two minutes to install a kernel, and as long to boot. */
-const limitSeconds = 600;
+/** An emulated machine takes two minutes to install a kernel, and as long to boot. A busy host makes that four times slower. */
+const limitSeconds = 1200;
 
 const kubeletConfig = {
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
