@@ -62,6 +62,7 @@ const runTests = async ({ names, jestArgs, level, notes = [] }) => {
 
   const failures = codes.filter(([, code]) => code !== 0);
   const others = failures.filter(([title]) => title !== 'jest').length;
+  if (tests.skipped > 0 && jestArgs.length === 0) console.log("The skipped tests need upstream's files; see docs/maintainers/testing.md.");
   for (const note of built === 0 ? notes : []) console.log(note);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   console.log(`${tests.passed} passed, ${tests.failed + others} failed, ${tests.skipped} skipped`);

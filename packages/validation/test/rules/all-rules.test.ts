@@ -22,14 +22,9 @@ describe('every rule', () => {
   });
 
   it('is told by strictness from its id', () => {
-    expect(ruleDescriptions.filter(({ strict }) => strict === true).map(({ id }) => id)).toEqual([
-      'STRICT-01',
-      'STRICT-02',
-      'STRICT-03',
-      'STRICT-04',
-      'STRICT-05',
-      'STRICT-06',
-    ]);
+    const named = ruleDescriptions.filter(({ id }) => id.startsWith('STRICT'));
+    expect(named).not.toEqual([]);
+    expect(ruleDescriptions.filter(({ strict }) => strict === true)).toEqual(named);
   });
 
   it('can be imported by its name', () => {
