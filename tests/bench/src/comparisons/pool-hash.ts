@@ -23,6 +23,7 @@ export const poolHash = (): Comparison => {
     name: 'in-place hash of a pool',
     input: `a pool with kubelet settings, ${texts.length} texts`,
     goal: 8,
+    warmUpMs: 2_000,
     ours: () => inPlaceHash(pool),
     peer: () => native(texts.map(native).join('')).slice(0, 16),
   };
