@@ -2,14 +2,14 @@
 // to use, addresses that we don't own, lock files of npm, focused or skipped tests, properties without end, and reminders
 // of unfinished work.
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './stages/root.mjs';
 import { unownedAddresses } from './unowned-addresses.mjs';
 
-const output = (program, ...args) => {
+const configuredRegistry = () => {
   try {
-    return execFileSync(program, args, { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+    return execFileSync('npm', ['config', 'get', 'registry'], { cwd: root, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim();
   } catch {
     return '';
   }
@@ -19,7 +19,7 @@ const literally = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** The hosts of the registry that this machine installs from: an address of it would work nowhere else. */
 const registryHosts = () => {
-  const configured = output('npm', 'config', 'get', 'registry').trim();
+  const configured = configuredRegistry();
   const host = URL.canParse(configured) && !configured.includes('//localhost') ? [new URL(configured).host] : [];
   return ['registry.npmjs' + '.org', ...host].map(literally).join('|');
 };
@@ -66,10 +66,15 @@ const findings = (file) => {
   return [...matches, ...addresses].map(({ index, what }) => `${file}:${index + 1}: ${what}: ${lines[index].trim().slice(0, 120)}`);
 };
 
-const deleted = new Set(output('git', 'ls-files', '-z', '--deleted').split('\0'));
-const files = output('git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard')
-  .split('\0')
-  .filter((file) => file !== '' && !deleted.has(file));
+/** An archive of the sources has no repository. One that git cannot read is an error. */
+const listFiles = () => {
+  if (!existsSync(join(root, '.git'))) return [];
+  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root, encoding: 'utf8' });
+  // Git also lists deleted files, links and nested repositories.
+  return listed.split('\0').filter((file) => lstatSync(join(root, file), { throwIfNoEntry: false })?.isFile());
+};
+
+const files = listFiles();
 const found = files.flatMap(findings);
 found.forEach((line) => console.log(line));
 console.log(files.length === 0 ? 'no git repository here: nothing to look through' : `${files.length} files: ${found.length} leaks`);
