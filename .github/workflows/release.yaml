@@ -48,6 +48,7 @@ jobs:
   verify:
     needs: ready
     strategy:
+      fail-fast: false
       matrix:
         # Written by `npm run generate`.
         suite: [agent-crashes, interop, server-conformance, e2e, manual, explore, oracle, release, newer-node]

@@ -42,11 +42,11 @@ jobs:
         run: |
           "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
+      - name: Update the lists of apt, with which the suites fetch Prometheus
+        run: sudo apt-get update
       - name: Install the registry of the release rehearsal
         if: inputs.suite == 'release'
-        run: |
-          sudo apt-get update
-          sudo apt-get install --yes --no-install-recommends docker-registry
+        run: sudo apt-get install --yes --no-install-recommends docker-registry
       - run: npm run verify -- "$SUITE" ${{ inputs.all && '--all' || '' }}
       - name: Keep the logs of a failure
         if: failure() || cancelled()

@@ -59,7 +59,10 @@ const onNpm = await Promise.all(all.map(isOnNpm));
 const pending = all.filter((_, index) => !onNpm[index]);
 const tagged = pending.map(releaseOf).filter((release) => git('tag', '--list', release) !== '');
 if (tagged.length > 0)
-  fail(`These tags name versions that npm does not have. Delete them with \`git tag -d\` first:\n${tagged.join('\n')}`);
+  fail(
+    `These tags name versions that npm does not have:\n${tagged.join('\n')}\n` +
+      'If you have just published them, wait a few minutes. Otherwise, delete them with `git tag -d`.',
+  );
 const scratch = mkdtempSync(join(tmpdir(), 'gardener-inplace-publish-'));
 process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
 const isDryRun = flags.includes('--dry-run') || process.env.npm_config_dry_run === 'true';

@@ -21,9 +21,12 @@ const toolsFolder = folderOf(tools);
 const node = `node-${process.platform}-${process.arch}`;
 const npms = { 11: ['npm@11.5.1', `${node}@${support.node[0]}`], 12: ['npm@12.2.3', `${node}@${support.node.at(-1)}`] };
 
-/** What `npm run` adds would let a user's project find this checkout; git's variables would point git at it. */
+/**
+ * What `npm run` adds would let a user's project find this checkout, and git's variables would point git at it. GitHub's describe the
+ * workflow around the rehearsal, not the one that it plays.
+ */
 const isInherited = (name) =>
-  !/^(GIT_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|execpath|node_execpath|config_(local_prefix|user_agent|loglevel)))/.test(name);
+  !/^(GIT(HUB)?_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|execpath|node_execpath|config_(local_prefix|user_agent|loglevel)))/.test(name);
 const path = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
 const environment = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => isInherited(name))),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
 import { run as runPlugin } from '@gardener-inplace/cli';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import type { Check } from '../../checks/check.js';
 import { unless } from '../../checks/eventually.js';
 import { run } from '../real-node/parts/run.js';
@@ -12,6 +12,7 @@ import { chart, inRepository } from './charts.js';
 
 const [repository, namespace, version] = ['images.test/gardener-inplace', 'inplace', '1.34.3'];
 const [image, digest] = [`${repository}:1`, `sha256:${'a'.repeat(64)}`];
+const { appVersion } = parse(await readFile(join(chart, 'Chart.yaml'), 'utf8')) as { readonly appVersion: string };
 const workloads = { controller: 'Deployment controller', webhook: 'Deployment admission', agent: 'DaemonSet node-agent' };
 
 /** Only the chart has the standard labels, the annotation that keeps the CRD, and requests below the limits. */
@@ -61,7 +62,7 @@ const usual: readonly (readonly [object, string])[] = [
 ];
 
 const ofChart: readonly (readonly [values: object, object: string, text: string])[] = [
-  [{ image: { repository } }, workloads.agent, `"${repository}:0.1.0"`],
+  [{ image: { repository } }, workloads.agent, `"${repository}:${appVersion}"`],
   [
     { image: { repository, tag: '20270101', pullPolicy: 'Never' } },
     workloads.controller,
