@@ -143,9 +143,9 @@ export const commands: readonly Command[] = [
   {
     name: 'set-aside',
     positionals: 'NODE',
-    summary: 'let rollouts go on without a node',
+    summary: 'let rollouts go on without a node, or in spite of a workload',
     about:
-      'The node is not updated, takes no slot, and is neither a failure nor a canary. It need not exist any more. gone ends when another node of that name registers, accepted with its next update, and repair with --undo.',
+      'The node is not updated, takes no slot, and is neither a failure nor a canary. It need not exist any more. gone ends when another node of that name registers, accepted with its next update, and repair with --undo. To accept a version on which a workload has failed, name the workload as NAMESPACE/NAME in place of the node.',
     flags: [...cluster, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
     example: 'kubectl inplace set-aside gpu-3 --because repair --reason "waiting for a mainboard"',
     exitCodes: { 3: 'nothing was changed (with --exit-code)' },

@@ -22,17 +22,20 @@ const maxAttempts = 10;
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace set-aside', detail, help });
 
-/** Sets one node aside, or takes that back. */
+const isWorkload = (name: string): boolean => name.includes('/');
+const subjectOf = (name: string): string => (isWorkload(name) ? `workload ${name}` : `node/${name}`);
+
+/** Sets one node or failed workload aside, or takes that back. */
 export async function execute(call: Call): Promise<number> {
   const [[name = ''], decision, dryRun] = [nodeNames(call), decisionOf(call), dryRunOf(call)];
+  const where = subjectOf(name);
   return withCluster(call, async (cluster) => {
     let isChanged = false;
     // A manual pool with machines may need two writes: one for its conductor, and one for its controller.
     for (let attempt = 1; ; attempt += 1) {
       const write = await decide(call, cluster, name, decision, isChanged);
       if (write === undefined) break;
-      if (attempt > maxAttempts)
-        throw new Problem('Conflict', { where: `node/${name}`, detail: 'its pool keeps changing', help: 'try again' });
+      if (attempt > maxAttempts) throw new Problem('Conflict', { where, detail: 'its pool keeps changing', help: 'try again' });
       try {
         if (dryRun !== 'client') await send(cluster, write, dryRun === 'server');
         isChanged = true;
@@ -42,7 +45,7 @@ export async function execute(call: Call): Promise<number> {
       if (isChanged && dryRun !== 'none') break;
     }
     const result = decision === undefined ? 'counts again' : `set aside as ${decision.as}`;
-    writeLine(call.stdout, `node/${name} ${isChanged ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
+    writeLine(call.stdout, `${where} ${isChanged ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
     return exitCodeFor(call, isChanged);
   });
 }
@@ -61,6 +64,7 @@ function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside
 
 const helps: Readonly<Record<string, string>> = {
   NOT_IN_SERVICE: 'use --because repair or --because gone',
+  NOT_A_NODE: 'use --because accepted',
   UPDATE_RUNNING: 'try again when it has ended or failed',
   TOO_MANY_SET_ASIDE: 'run kubectl inplace set-aside NODE --undo for nodes that are gone',
 };
@@ -88,11 +92,16 @@ async function decide(
   );
   const known = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   // A node counts in each of its InPlacePools, so each gets the decision in turn.
-  const [sharers, where] = [inPlacePoolsOf(loaded, name), `node/${name}`];
+  const sharers = inPlacePoolsOf(loaded, name);
+  const where = subjectOf(name);
   const open = [...known.filter(({ result }) => !result.ok), ...known.filter(({ result }) => result.ok && result.value), ...known];
   const [found, other] = known.every(({ pool }) => sharers.includes(pool.name)) ? open.slice(0, 1) : known;
   // A node that is gone is unknown once it counts again.
   if (found === undefined && isChanged) return undefined;
+  if (found === undefined && isWorkload(name)) {
+    const help = 'kubectl inplace explain names the workloads that have, as NAMESPACE/NAME';
+    throw new Problem('NODE_UNKNOWN', { where, detail: 'no pool has seen it fail on an updated node', help });
+  }
   if (found === undefined) {
     const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');
     const names = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');

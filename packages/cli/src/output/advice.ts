@@ -16,7 +16,7 @@ import { shorten } from './sanitize.js';
 const nothingToDo = blockerCodes.START.help;
 
 /** By action, with the node's name. `record` gets the library's help for an unreadable record. */
-export const advice: Readonly<Record<BlockerAction['type'] | 'wait' | 'record', (node: string) => string>> = {
+export const advice: Readonly<Record<BlockerAction['type'] | 'wait' | 'record' | 'accept-workload', (node: string) => string>> = {
   wait: () => nothingToDo,
   record: (help) => help,
   retry: (node) => `run kubectl inplace retry ${node}`,
@@ -26,6 +26,7 @@ export const advice: Readonly<Record<BlockerAction['type'] | 'wait' | 'record', 
   deselect: (node) => `run kubectl label node ${node} ${marks.selected}-`,
   'give-up': (node) => `run kubectl inplace set-aside ${node} --because gone`,
   accept: (node) => `run kubectl inplace set-aside ${node} --because accepted`,
+  'accept-workload': (workload) => `run kubectl inplace set-aside ${workload} --because accepted`,
   'undo-set-aside': (node) => `run kubectl inplace set-aside ${node} --undo`,
   inspect: (node) => `see kubectl describe node ${node}`,
   'check-drain': () => 'run kubectl inplace drain-check',
@@ -49,7 +50,8 @@ export const adviceWith = (commands: Partial<Advice>): Advice => ({ ...advice, .
 function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>, commands: Advice): string {
   if (action === undefined && help === nothingToDo) return commands.wait('');
   if (action === undefined) return helps.get(code)?.(help, commands) ?? help;
-  const command = commands[action.type](action.node ?? 'NODE');
+  const { type, node = 'NODE', workload } = action;
+  const command = workload === undefined ? commands[type](node) : commands['accept-workload'](workload);
   return action.intro === undefined ? command : `${action.intro} ${command}`;
 }
 

@@ -10,7 +10,9 @@ export const reportPools = ({ pools }: LoadedPools, policy: PoolPolicy, now: str
     const figures = pool.report(policy, now);
     // A wait that usually ends by itself may not in a pool that needs a person.
     const wait = (): string => 'but the pool needs a person';
-    const advice = figures.report.poolStatus.needsPerson === undefined ? pool.advice : { ...pool.advice, wait };
+    // A workload may have failed in several pools.
+    const accept = (workload: string): string => `${pool.advice['accept-workload'](workload)} --pool ${name}`;
+    const advice = { ...pool.advice, 'accept-workload': accept, ...(figures.report.poolStatus.needsPerson && { wait }) };
     const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
     return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport(figures.report, advice) };
   });

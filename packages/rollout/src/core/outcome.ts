@@ -54,6 +54,20 @@ export interface WindowWarning {
   readonly nodes: readonly string[];
 }
 
+/** What holds for the drains that are under way. */
+export interface DrainOrders {
+  /** Why they are called off. */
+  readonly harm?: string | undefined;
+  /** Why a drained node waits: a workload has begun to fail on an updated node. */
+  readonly doubt?: Blocker | undefined;
+  /** The nodes that go on all the same, because their update may be the fix. */
+  readonly fixes: readonly string[];
+  /** The node whose drain goes on in spite of `harm`, to try a workload that stands against the version. */
+  readonly retrial?: string | undefined;
+  /** What the node that tries the updated ones waits for. */
+  readonly trial?: Blocker | undefined;
+}
+
 export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
@@ -74,11 +88,10 @@ export interface Starts {
   /** When the answer changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
   readonly warnings?: readonly WindowWarning[];
-  /** What the node that tries the canary waits for. */
-  readonly trial?: Blocker | undefined;
-  /** Names a pod that has moved to an updated node, and fails there. */
-  readonly harm?: string | undefined;
-  /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill. */
+  readonly drains: DrainOrders;
+  /** A verdict on the version that has stood for long enough to call a person. */
+  readonly alarm?: Blocker | undefined;
+  /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill or a verdict stands. */
   readonly memory?: PoolMemory | undefined;
   /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
   readonly progress: RolloutProgress | undefined;

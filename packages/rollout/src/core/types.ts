@@ -95,7 +95,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
 
 /** The stored progress, as far as it applies to the current target. */
 export interface Targets
-  extends Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
+  extends Pick<StartInput, 'progress' | 'memory' | 'isNewRollout' | 'isNewRound' | 'isTargetKnown'>, Pick<RolloutProgress, 'targets'> {
   /** Set while no node may start, because it could get the version that the pool is leaving. */
   readonly changing?: { readonly since: string; readonly blocker?: BlockerOfPolicy };
 }
@@ -228,7 +228,11 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly controlPlane?: ControlPlane | undefined;
   /** The pool has a new target since `progress` was stored. */
   readonly isNewRollout?: boolean | undefined;
-  /** The caller reports every new target, so a soak that has passed outlives its canaries. */
+  /** That target is only the next round of a standing pool, with the same commands. */
+  readonly isNewRound?: boolean | undefined;
+  /** A drain can be called off. Default: false. */
+  readonly canGiveBack?: boolean | undefined;
+  /** The caller reports every new target, so a soak that has passed outlives canaries that were well. */
   readonly isTargetKnown?: boolean | undefined;
   /** Default: a node that was healthy when it was last seen was removed on purpose. */
   readonly removalOf?: ((name: string, uid: string) => Removal | undefined) | undefined;

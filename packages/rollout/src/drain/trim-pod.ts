@@ -1,6 +1,6 @@
 import type { Condition, Pod } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
-import { type ContainerStatus, isDown, isRejected, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
+import { type ContainerStatus, type Exit, isDown, isRejected, landedAt, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
 import { priorityOf } from './critical-pods.js';
 import { requiredAffinity } from './placement.js';
@@ -19,6 +19,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   // Each pod of a DaemonSet has an affinity of its own, and never needs another node.
   const moves = staysBecause({ metadata }) === undefined ? spec : undefined;
   const required = moves && requiredAffinity({ spec: moves });
+  const hasWaited = status !== undefined && landedAt({ metadata, status }) > landedAt({ metadata });
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
   return {
     metadata: {
@@ -49,7 +50,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
       conditions: only(status?.conditions, ({ type }) => type === 'Ready' || type === 'DisruptionTarget')?.map(trimCondition),
       initContainerStatuses: troubled(status?.initContainerStatuses, ({ state }) => state?.waiting !== undefined),
       containerStatuses: troubled(status?.containerStatuses, isDown),
-      ...(mark !== undefined && mark.end < Infinity && { startTime: status?.startTime }),
+      ...((hasWaited || (mark !== undefined && mark.end < Infinity)) && { startTime: status?.startTime }),
       ...(status && isRejected({ status }) && { reason: status.reason, message: rejectionPrefix, startTime: status.startTime }),
     },
   } as Pod;
@@ -72,15 +73,18 @@ function trimCondition({ type, status, reason, lastTransitionTime }: Condition) 
   return status === 'True' ? { type, status } : { type, status, lastTransitionTime };
 }
 
+/** Only the reason tells a reboot from a crash with the same exit code. */
+const trimExit = ({ exitCode, reason }: Exit) => (exitCode === 255 ? { exitCode, reason } : { exitCode });
+
 const troubled = (statuses: readonly ContainerStatus[] | undefined, isKept: (status: ContainerStatus) => boolean) =>
   only(statuses, (status) => isKept(status) || lastCrashOf(status) !== undefined)?.map(({ ready, state, restartCount, lastState }) => ({
     ready,
     state: state && {
       waiting: state.waiting && { reason: state.waiting.reason },
-      terminated: state.terminated && { exitCode: state.terminated.exitCode },
+      terminated: state.terminated && trimExit(state.terminated),
     },
     restartCount,
     lastState: lastState?.terminated && {
-      terminated: { exitCode: lastState.terminated.exitCode, finishedAt: lastState.terminated.finishedAt },
+      terminated: { ...trimExit(lastState.terminated), finishedAt: lastState.terminated.finishedAt },
     },
   }));

@@ -35,6 +35,8 @@ export interface BlockerAction {
     | 'check-drain';
   /** Absent if it is about the whole pool, or about several nodes. */
   readonly node?: string;
+  /** For `accept`: a workload that has failed on updated nodes, as `namespace/name`. Setting that aside works whatever became of the node. */
+  readonly workload?: string;
   /** The words of `help` that lead up to the action, such as "fix the cause, then". A tool continues with its own command. */
   readonly intro?: string;
 }
@@ -97,10 +99,10 @@ const actions: Readonly<Record<BlockerAction['type'], string>> = {
 };
 
 /** An action, and the help that asks for it. */
-export const advice = (action: BlockerAction): { readonly help: string; readonly action: BlockerAction } => ({
-  help: action.intro === undefined ? actions[action.type] : `${action.intro} ${actions[action.type]}`,
-  action,
-});
+export function advice(action: BlockerAction): { readonly help: string; readonly action: BlockerAction } {
+  const request = action.workload === undefined ? actions[action.type] : `set ${action.workload} aside as accepted`;
+  return { help: action.intro === undefined ? request : `${action.intro} ${request}`, action };
+}
 
 /** The advice for an update that failed. */
 export const retryAdvice = (node?: string) => advice({ type: 'retry', ...(node !== undefined && { node }), intro: 'fix the cause, then' });

@@ -1,9 +1,11 @@
 import type { Pod } from '@gardener-inplace/api';
+import { minute } from './time.js';
 
 type ApiStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
-interface Exit {
+export interface Exit {
   readonly exitCode?: number;
+  readonly reason?: string;
   readonly finishedAt?: string;
 }
 
@@ -12,6 +14,16 @@ export interface ContainerStatus extends Omit<ApiStatus, 'state'> {
   readonly restartCount?: number;
   readonly state?: { readonly waiting?: { readonly reason?: string }; readonly terminated?: Exit };
   readonly lastState?: { readonly terminated?: Exit };
+}
+
+/** containerd gives such a container the exit code 255 and the reason `Unknown`. `klog.Fatal` exits with 255 too. */
+export const wasEndedByReboot = ({ exitCode, reason = 'Unknown' }: Exit = {}): boolean => exitCode === 255 && reason === 'Unknown';
+
+/** When the pod got its node, in milliseconds. Most get one at once, so a cache need not keep their `startTime`. */
+export function landedAt({ metadata, status }: Pod): number {
+  const created = Date.parse(metadata?.creationTimestamp ?? '');
+  const started = Date.parse(status?.startTime ?? '');
+  return started - created > minute ? started : created;
 }
 
 /** When a container last crashed, if it has been restarted repeatedly. The kubelet backs off from the second restart on. */

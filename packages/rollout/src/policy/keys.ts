@@ -90,7 +90,7 @@ export const scheduleKeys = {
   },
   soak: {
     value: duration,
-    help: 'How long the updated canaries must stay healthy before other nodes start.',
+    help: 'How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute.',
     default: '0s',
     ignoredBy: personChooses,
   },
@@ -130,7 +130,7 @@ export const scheduleKeys = {
   },
   mayChange: {
     value: listOf(100, 'names', matching('^[\\w./-]{1,320}\\*?$', 'a name such as nvidia.com/gpu, or a prefix such as example.com/*')),
-    help: 'Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a prefix.',
+    help: 'Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix.',
     otherwise: 'none',
   },
   checks: {

@@ -1,3 +1,4 @@
+import { minute } from '../objects/time.js';
 import { checkPolicyInUse } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
 import { millisecondsOf, type CanonicalPolicy, type PoolPolicy, settingOf } from './policy.js';
@@ -24,6 +25,9 @@ export interface Rules {
 /** Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds did not in their first release. */
 export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, podHoldTimeout: settingOf(policy, 'podHoldTimeout') });
 
+/** A kubelet renews its Lease for half a minute after its container runtime has died, and only then reports that. */
+const shortestSoak = minute;
+
 const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer'] as readonly KeyName[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
@@ -32,7 +36,7 @@ export function rulesOf(written: PoolPolicy): Rules {
   const checked = stated.length === 0 ? undefined : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
   if (checked?.ok === false) throw new TypeError(checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '));
   const policy = canonicalPolicy(written) as CanonicalPolicy;
-  const soak = Math.ceil(millisecondsOf(policy, 'soak'));
+  const soak = policy.soak === undefined && policy.canary ? shortestSoak : Math.ceil(millisecondsOf(policy, 'soak'));
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
   return {
     policy,

@@ -69,7 +69,7 @@ interface Place {
   readonly nodes: readonly Node[];
   /** Also the names of nodes that only a Machine knows. */
   readonly names: readonly string[];
-  readonly progress: RolloutProgress | undefined;
+  readonly progress: Partial<RolloutProgress> | undefined;
   readonly write: (annotations: Readonly<Record<string, string>>) => Write;
 }
 
@@ -106,7 +106,8 @@ function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
     object: { name: nameOf(pool) },
     ...annotating({ uid, resourceVersion }, annotations),
   });
-  return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress: storedProgress({ record: pool.status?.record }), write };
+  const { progress, memory } = parseNodesRecord(pool.status?.record ?? '') ?? {};
+  return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress: progress ?? memory, write };
 }
 
 function placeOfLeasedPool({ nodes: given, record }: LeasedPool, lease: ConductorSnapshot['lease']): Place {
@@ -127,9 +128,11 @@ const refused = (code: string, value: string, detail: string): Result<never> => 
  * started, counts neither as failed nor as a canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
  * A manual pool with Machines may need two writes, so read again and ask again until then.
  *
+ * With `accepted`, the name may be the `workload` of a blocker's action. The rollout then goes on although that has failed on updated nodes.
+ *
  * @param options.lease the Lease of a `LeasedPool`, or the conductor's for a manual pool of Gardener; undefined if it does not exist
  * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
- * is being updated, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
+ * is being updated, `NOT_A_NODE` for another decision about a workload, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
  * @example setAsideWrite(pool, 'gpu-3', { as: 'repair', reason: 'waiting for a mainboard' }, { now: new Date(), lease })
  */
 export function setAsideWrite(
@@ -148,18 +151,33 @@ export function setAsideWrite(
       : 'labels' in pool
         ? [placeOfLeasedPool(pool, options.lease)]
         : placesOf(pool, name, options.lease);
-  const results = places.map((place) => writeAt(place, name, decision, at));
+  const results = places.map((place) => (aside.isWorkloadName(name) ? acceptAt : writeAt)(place, name, decision, at));
   const known = results.filter((result) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   return known.find((result) => !result.ok) ?? known.find((result) => result.ok && result.value !== undefined) ?? known[0] ?? results[0]!;
 }
 
-function writeAt(
-  { holders, nodes, names, progress, write }: Place,
-  name: string,
-  decision: aside.SetAside | undefined,
-  at: string,
-): Result<Write | undefined> {
-  const entries = new Map(aside.setAsideNodes(holders, nodes, progress));
+function acceptAt(place: Place, name: string, decision: aside.SetAside | undefined, at: string): Result<Write | undefined> {
+  const failed = place.progress?.failedWorkloads?.find((each) => each.name === name);
+  if (failed === undefined) return refused('NODE_UNKNOWN', name, 'no such workload has failed on an updated node of the pool');
+  if (decision !== undefined && decision.as !== 'accepted') return refused('NOT_A_NODE', name, 'a workload can only be accepted');
+  const entries = aside.setAsideNodes(place.holders, place.nodes, place.progress);
+  const reason = decision?.reason?.slice(0, longestReason) || undefined;
+  if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason) return { ok: true, value: undefined };
+  return writeWith(place, entries, name, decision && { as: decision.as, reason, at, updatedAt: failed.seenAt });
+}
+
+function writeWith({ write }: Place, before: ReadonlyMap<string, aside.StoredSetAside>, name: string, entry?: aside.StoredSetAside) {
+  const entries = new Map(before);
+  if (entry === undefined) entries.delete(name);
+  else entries.set(name, entry);
+  if (entry !== undefined && entries.size > maximumSetAside)
+    return refused('TOO_MANY_SET_ASIDE', name, `${maximumSetAside} nodes of the pool are set aside already`);
+  return { ok: true, value: write({ [aside.setAsideAnnotation]: JSON.stringify(Object.fromEntries(entries)) }) } as const;
+}
+
+function writeAt(place: Place, name: string, decision: aside.SetAside | undefined, at: string): Result<Write | undefined> {
+  const { holders, nodes, names, progress } = place;
+  const entries = aside.setAsideNodes(holders, nodes, progress);
   const before = entries.get(name);
   const node = nodes.find((each) => nameOf(each) === name);
   const uid = aside.knownUid(name, node, progress) ?? before?.uid;
@@ -173,9 +191,6 @@ function writeAt(
   const isAtWork = found !== undefined && isReady(found.node) && ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
   if (decision !== undefined && isAtWork && track?.state === 'updating' && track.hasFailed !== true)
     return refused('UPDATE_RUNNING', name, 'its update would go on without a slot');
-  if (decision === undefined) entries.delete(name);
-  else entries.set(name, { as: decision.as, reason, at, uid, updatedAt: decision.as === 'accepted' ? found?.updatedAt : undefined });
-  if (decision !== undefined && entries.size > maximumSetAside)
-    return refused('TOO_MANY_SET_ASIDE', name, `${maximumSetAside} nodes of the pool are set aside already`);
-  return { ok: true, value: write({ [aside.setAsideAnnotation]: JSON.stringify(Object.fromEntries(entries)) }) };
+  const updatedAt = decision?.as === 'accepted' ? found?.updatedAt : undefined;
+  return writeWith(place, entries, name, decision && { as: decision.as, reason, at, uid, updatedAt });
 }

@@ -82,7 +82,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried by the first node that has pods.
   const isCompared = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
   const judged = new Set([...namesOf(proving), ...progress.flatMap(judgedIn)]);
-  const isTrialDue = progress.some(({ canaries, trial }) => canaries.length > 0 && trial?.outcome === undefined);
+  const isTrialDue = progress.some(({ canaries, trial, failedWorkloads }) => failedWorkloads ?? (canaries.length > 0 && !trial?.outcome));
   if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
     await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
   await readWorkloads(

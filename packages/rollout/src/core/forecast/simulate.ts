@@ -107,7 +107,8 @@ function startingPoint(input: ForecastInput, now: string) {
   );
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
-  const progress = { ...seen.progress, ...soak, workloads: [], hooks: undefined, ill: undefined, unproven: undefined, tracked: followed };
+  const recovered = { workloads: [], ill: undefined, failedWorkloads: undefined, failedTrials: undefined };
+  const progress = { ...seen.progress, ...soak, ...recovered, hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
   const rules = rulesOf({ ...passing, failureBudget, compareWithBaseline: false });

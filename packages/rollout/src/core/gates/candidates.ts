@@ -6,6 +6,7 @@ import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automatic, isByPerson, type RolloutNode } from '../node.js';
 import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
+import { memoryOf } from '../observe/observe.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { Starts } from '../outcome.js';
 import type { NodeGroup, Pool, RolloutContext, StartInput } from '../types.js';
@@ -35,7 +36,7 @@ export const controlPlaneBlocker = ({ controlPlane, starts }: RolloutContext, { 
 /** What a rollout and its forecast have in common. */
 export function startInput(rollout: RolloutContext) {
   const { driver, cluster, setAside } = rollout;
-  const { progress, memory, isNewRollout, isTargetKnown = true } = rollout.targets();
+  const { progress, memory, isNewRollout, isNewRound, isTargetKnown = true } = rollout.targets();
   return {
     nodes: rollout.nodes.filter(({ state }) => state !== 'leaving'),
     rules: rollout.rules(),
@@ -44,6 +45,7 @@ export function startInput(rollout: RolloutContext) {
     isStanding: driver.isStanding,
     podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,
+    isNewRound,
     isTargetKnown,
     shootInfo: cluster.shootInfo,
     setAside,
@@ -73,6 +75,7 @@ export function startsOf(rollout: RolloutContext): Starts {
       chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
     members: rollout.nodes,
+    canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
     heartbeats,
     resourceSlices,
     replicas,
@@ -124,11 +127,12 @@ const isWorseNodeDue = (pool: Pool): boolean =>
 
 /** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
 function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutProgress | undefined {
-  const { tracked, baselines, podHoldSince, closed, wasReady, broken, ill } = progress;
+  const { tracked, baselines, podHoldSince, closed, trial, failedTrials, unplacedSince } = progress;
+  const memory = memoryOf({ isStanding: false }, progress);
   // Until its first node starts, a standing pool has the witnesses in its memory.
-  const witnesses = before.isStanding === true && before.progress === undefined ? undefined : (wasReady ?? broken ?? ill);
-  const isEmpty = (tracked ?? podHoldSince ?? closed ?? witnesses) === undefined;
-  return isEmpty ? undefined : { ...noProgress, tracked, baselines, podHoldSince, closed, wasReady, broken, ill };
+  const isInMemory = before.isStanding === true && before.progress === undefined;
+  const isEmpty = (tracked ?? podHoldSince ?? closed) === undefined && (isInMemory || !Object.values(memory).some(Boolean));
+  return isEmpty ? undefined : { ...noProgress, ...memory, tracked, baselines, podHoldSince, closed, trial, failedTrials, unplacedSince };
 }
 
 function* admit(

@@ -24,15 +24,18 @@ import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
 import {
   canariesUnproven,
+  canaryAway,
   illNodes,
   outsideWindow,
   pauseBetweenWaves,
   podsNotReady,
   tooManyFailures,
   trialRunning,
+  trialsSpent,
   waveUpdating,
 } from './policy.js';
 import { stagingFailure } from './staging.js';
+import { standingVerdict } from './version-verdict.js';
 
 interface NodeGateFacts extends GateFacts {
   readonly policy: PoolPolicy;
@@ -86,7 +89,10 @@ const slotGates: readonly PoolGate[] = [
 /** 2. The rollout policy, which a person's selection skips. What needs a person comes first. */
 const policyGates: readonly ((seen: Observation) => BlockerOfPolicy | undefined)[] = [
   tooManyFailures,
+  canaryAway,
+  standingVerdict,
   canariesUnproven,
+  trialsSpent,
   trialRunning,
   waveUpdating,
   podsNotReady,

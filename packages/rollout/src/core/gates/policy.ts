@@ -1,38 +1,64 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
-import { listed, nameOf } from '../../objects/helpers.js';
+import { advice, because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
+import { listed, nameOf, podName } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
-import { illnessBlocker } from '../observe/illness.js';
+import { type Finding, illnessBlocker } from '../observe/illness.js';
 import { type Observation, rememberedNodes } from '../observe/observe.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../observe/soak.js';
 import { verdictBlocker } from '../observe/tracks.js';
-import { objections, trialBlocker } from '../observe/trial.js';
+import { mostTrials, objections, trialBlocker } from '../observe/trial.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { checkBlocker, firstUnpassed } from './calls/checks.js';
 import { failureLimit } from './limit.js';
+import { calmingWorkload, standingVerdict } from './version-verdict.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */
 const unseenWait = 60 * minute;
+/** How long the scheduler gets for a pod that may have been waiting for the last node. */
+const schedulingWait = minute;
 
 /** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
 export function proofBlocker(seen: Observation): BlockerOfPolicy | undefined {
-  const { context, progress, findings, verdicts } = seen;
-  const starting = context.rules.canary > 0 ? startingPods(seen, Date.parse(progress.lastEndedAt ?? '') + minute) : [];
-  const found = [...findings.filter(({ stage }) => stage === 'failed'), ...starting].find(({ node }) => !verdicts.has(node.name));
-  return canariesUnproven(seen) ?? podsNotReady(seen) ?? (found && illnessBlocker(found));
+  const { findings, verdicts, witnesses } = seen;
+  const isAwaited = ({ node, pod, stage }: Finding): boolean =>
+    !verdicts.has(node.name) && (stage !== 'starting' || (pod !== undefined && witnesses.isMissed(pod)));
+  const found = findings.find(isAwaited);
+  const byPods = () => (found === undefined ? (calmingWorkload(seen) ?? unplacedPod(seen)) : illnessBlocker(found));
+  return canaryAway(seen) ?? standingVerdict(seen) ?? canariesUnproven(seen) ?? podsNotReady(seen) ?? byPods();
 }
 
-/** The one gate that an ill node skips, and the only one of the policy's that holds for a person's selection too. */
-export function illNodes({ findings, verdicts }: Observation): BlockerOfPolicy | undefined {
-  const found = findings.find(({ stage }) => stage !== 'starting');
-  const verdict = found && verdicts.get(found.node.name);
-  return found && (verdict === undefined || found.pod !== undefined ? illnessBlocker(found) : verdictBlocker(found.node.name, verdict));
+function unplacedPod({ context, progress: { unplacedSince = '' }, unplaced }: Observation): BlockerOfPolicy | undefined {
+  const end = Date.parse(unplacedSince) + schedulingWait;
+  if (unplaced === undefined || context.time >= end) return undefined;
+  const until = timestamp(end);
+  return blocked('PODS_NOT_READY', `pod ${podName(unplaced)} has no node yet`, { help: `the rollout waits until ${until} at most`, until });
+}
+
+/** A node that takes a fix skips this gate and `standingVerdict`. Of the policy's gates, only these two hold for a person's selection. */
+export function illNodes(seen: Observation): BlockerOfPolicy | undefined {
+  const found = seen.findings.find(({ stage }) => stage !== 'starting');
+  if (found === undefined) return calmingWorkload(seen);
+  const verdict = seen.verdicts.get(found.node.name);
+  return verdict === undefined || found.pod !== undefined ? illnessBlocker(found) : verdictBlocker(found.node.name, verdict);
+}
+
+export function trialsSpent({ progress: { failedTrials = 0, canaries } }: Observation): BlockerOfPolicy | undefined {
+  const [node] = canaries;
+  if (failedTrials < mostTrials || node === undefined) return undefined;
+  const wayOut = advice({ type: 'accept', node, intro: 'give the pool a fixed version; to try another canary,' });
+  return blocked('CANARY_UNHEALTHY', `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`, wayOut);
+}
+
+/** Why failures let no further node start, however long the pool waits. */
+export function stoppedByFailures(seen: Observation): BlockerOfPolicy | undefined {
+  const canary = canaryAway(seen);
+  return tooManyFailures(seen) ?? (canary?.code === 'CANARY_FAILED' ? canary : undefined);
 }
 
 export const trialRunning = (seen: Observation): BlockerOfPolicy | undefined =>
@@ -75,18 +101,21 @@ export function tooManyFailures({ context: { nodes: all, policy }, verdicts }: O
   return because('TOO_MANY_FAILURES', `${cause}: ${verdict.cause}`, verdict);
 }
 
-export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined {
-  const { context, progress, verdicts } = seen;
-  const { rules, nodeNamed } = context;
-  const { canaries, soakingSince, restartedBy } = progress;
-  if (rules.canary === 0) return undefined;
+/** A canary that has failed, or keeps its slot because it is worse or lost. */
+export function canaryAway({ context: { rules, nodeNamed }, progress: { canaries }, verdicts }: Observation): BlockerOfPolicy | undefined {
   const failed = canaries.find((name) => nodeNamed(name)?.state === 'failed');
   const judged = failed ?? canaries.find((name) => verdicts.has(name));
-  if (judged !== undefined) {
-    const verdict = verdicts.get(judged);
-    const found = verdict === undefined ? blocked('FAILED', `${judged} failed`, retryAdvice(judged)) : verdictBlocker(judged, verdict);
-    return because(failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', `canary ${found.cause}`, found);
-  }
+  if (rules.canary === 0 || judged === undefined) return undefined;
+  const verdict = verdicts.get(judged);
+  const found = verdict === undefined ? blocked('FAILED', `${judged} failed`, retryAdvice(judged)) : verdictBlocker(judged, verdict);
+  return because(failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', `canary ${found.cause}`, found);
+}
+
+export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined {
+  const { context, progress } = seen;
+  const { rules } = context;
+  const { canaries, soakingSince, restartedBy } = progress;
+  if (rules.canary === 0) return undefined;
   const isOver = hasSoaked(progress, rules);
   const problem = unhealthyCanary(context, progress, seen);
   if (problem !== undefined) return problem;

@@ -2,11 +2,11 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
-import { isReady, nameOf, own } from '../../objects/helpers.js';
+import { isReady, nameOf } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { dueTrial, whyNotTried } from '../observe/trial.js';
+import { dueRetrial, dueTrial } from '../observe/trial.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -17,8 +17,9 @@ import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone, inTurn, isLeftBehind } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { illNodes, missingCanaries, outsideWindow, roomOfPolicy, tooManyFailures } from './policy.js';
+import { illNodes, missingCanaries, outsideWindow, roomOfPolicy, stoppedByFailures, tooManyFailures } from './policy.js';
 import { canaryPlaces, stageFirst } from './staging.js';
+import { standingVerdict, takesFix } from './version-verdict.js';
 import { missesWindow, windowTurns } from './window.js';
 
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
@@ -34,6 +35,8 @@ export interface Queue {
   readonly halt: BlockerOfPolicy | undefined;
   /** If there are some, no other node is picked. */
   readonly repairs: readonly RolloutNode[];
+  /** The next node is only drained, so it has nothing to stage. */
+  readonly isRetrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
   readonly places: number;
   readonly turns: Turns;
@@ -61,6 +64,7 @@ export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Pa
 export const stages: readonly Stage[] = [
   requests,
   repairs,
+  retrial,
   trial,
   turns,
   zones,
@@ -121,39 +125,50 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
 }
 
 /**
- * Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot. One
- * that is ill does not wait for the ill nodes either.
+ * Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot, and a
+ * fix does not wait for what it may end.
  */
 function repairs({ nodes, free, halt }: Queue, seen: Observation) {
   const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean => !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const needsFix = illNodes(seen) === undefined ? (each: RolloutNode) => isLeftBehind(seen, each.node) : isIll(seen);
+  const isUnwell = healthBlocker(seen) !== undefined;
+  const needsFix = (each: RolloutNode): boolean => (isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node));
   const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each)));
-  if (found.length === 0 || policyBlocker({ ...seen, recovery: undefined, findings: ofCanaries(seen) }) !== undefined) return { room };
-  return { repairs: found, room: Math.min(free || found.length, roomOfPolicy(seen)) };
+  const others = { ...seen, recovery: undefined, findings: ofCanaries(seen), standing: [], failedWorkloads: [] };
+  if (found.length === 0 || policyBlocker(others) !== undefined) return { room };
+  return { repairs: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
 }
 
-const isIll =
-  ({ ill }: Observation) =>
-  ({ name }: RolloutNode): boolean =>
-    own(ill, name) !== undefined;
+const healthBlocker = (seen: Observation): BlockerOfPolicy | undefined => standingVerdict(seen) ?? illNodes(seen);
+
+/** Without an ill node, one canary takes the fix. */
+const roomForFix = ({ standing, ill }: Observation): number => (standing.length > 0 && ill === undefined ? 1 : Infinity);
 
 const ofCanaries = ({ findings, progress }: Observation) =>
   findings.filter(({ node }) => node.state === 'done' && progress.canaries.includes(node.name));
 
 function illnesses(queue: Queue, seen: Observation) {
-  const blocker = illNodes(seen);
-  return blocker === undefined ? {} : sift(queue, (node) => (isIll(seen)(seen.context.nodeNamed(nameOf(node))!) ? undefined : blocker));
+  const blocker = healthBlocker(seen);
+  if (blocker === undefined) return {};
+  const gate: NodeGate = (node) => (takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? undefined : blocker);
+  return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen)) };
+}
+
+/** A node that has a workload which stands against the version is drained alone. It is not updated, so it waits for no soak. */
+function retrial({ nodes, free, room }: Queue, seen: Observation) {
+  const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;
+  if (isTrial === undefined || stoppedByFailures(seen) !== undefined) return {};
+  if (policyBlocker({ ...seen, standing: [], progress: { ...seen.progress, canaries: [] } }) !== undefined) return {};
+  const found = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
+  return found.length === 0 ? {} : { repairs: found, room: 1, isRetrial: true };
 }
 
 /** A node whose pods can try the canary goes first, and alone. */
 function trial(queue: Queue, seen: Observation) {
   const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
-  if (isTrial === undefined) return {};
-  const loaded = new Set(eligible(queue).flatMap(({ name, node }) => (isTrial(name) ? node : [])));
-  if (seen.progress.unproven === undefined || queue.repairs.length > 0) return loaded.size === 0 ? {} : { room: 1, loaded };
-  return { room: 1, ...sift(queue, (node) => whyNotTried(seen.context, seen.progress, nameOf(node)) as BlockerOfPolicy | undefined) };
+  const loaded = new Set(isTrial && eligible(queue).flatMap(({ name, node }) => (isTrial(name) ? node : [])));
+  return loaded.size === 0 ? {} : { room: 1, loaded };
 }
 
 function turns({ nodes, halt }: Queue, { context, progress }: Observation) {
@@ -196,6 +211,7 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter((each) => each.state === 'waiting' && isByPerson(each) === queue.isByPerson && !given.isBlocked?.(each.node))
+    .filter((each) => seen.standing.length === 0 || takesFix(seen, each))
     .filter((each) => holdBlocker(each.node, given.now) === undefined && !missesWindow(given, progress, each) && !quorum(each.node))
     .map(({ node }) => node);
   if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return {};
@@ -226,6 +242,7 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
 }
 
 function staging(queue: Queue, seen: Observation) {
+  if (queue.isRetrial === true) return {};
   const { picked, waits, ask } = stageFirst(seen.context, {
     picked: queue.picked,
     candidates: queue.again.length > 0 ? [] : eligible(queue),

@@ -1,20 +1,22 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { indexPods } from '../../drain/disruptions.js';
-import { nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { isRecent } from '../observe/illness.js';
+import { illnessBlocker, isRecent } from '../observe/illness.js';
 import { memoryOf, type Observation, observe } from '../observe/observe.js';
-import { dueTrial, objections } from '../observe/trial.js';
+import { dueTrial } from '../observe/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
 import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
+import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
+import { drainOrdersOf } from './call-off.js';
 import { decideCalls } from './calls/calls.js';
 import { closingTimes } from './closing.js';
 import { policyBlocker } from './gates.js';
 import { nextNodes } from './next-nodes.js';
 import { firstVerdict, missingCanaries, pauseBetweenWaves, proofBlocker, trialRunning } from './policy.js';
+import { alarmOf, standingVerdict, takesFix, verdictTimes } from './version-verdict.js';
 import { graceOn, windowWarnings } from './window.js';
 
 export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
@@ -31,37 +33,61 @@ export function startContext(input: StartInput, podsOn = indexPods(input.pods ??
 
 const isDone = ({ state }: RolloutNode): boolean => state === 'done';
 
+const nothing: Starts = {
+  start: [],
+  blocker: undefined,
+  skipped: new Map(),
+  verdicts: new Map(),
+  reliesOn: [],
+  calls: [],
+  soaking: [],
+  drains: { fixes: [] },
+  requeueAt: undefined,
+  progress: undefined,
+};
+
+const firstTime = (times: readonly number[]): string | undefined => (times.length === 0 ? undefined : timestamp(Math.min(...times)));
+
+/** A standing pool keeps judging the nodes of its last rounds. Pods come and go, so only what has failed makes it incomplete. */
+function betweenRollouts(seen: Observation): Starts {
+  const { alarm, calls, failedWorkloads } = alarmOf(seen);
+  const illness = seen.findings.find(({ stage }) => stage === 'failed');
+  const blocker = standingVerdict(seen) ?? (illness && illnessBlocker(illness));
+  const memory = lastingMemory({ ...seen, progress: { ...seen.progress, failedWorkloads } });
+  return { ...nothing, blocker, alarm, calls, memory, requeueAt: firstTime(verdictTimes(seen)) };
+}
+
 /**
  * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and when to ask again. Every driver and the
  * forecast decide through it. The limit and its slots are the caller's.
  */
 export function decideStarts(given: StartContext): Starts {
-  const nothing = { start: [], blocker: undefined, skipped: new Map(), verdicts: new Map(), calls: [], soaking: [], requeueAt: undefined };
-  if (given.progress === undefined && given.nodes.every(isDone))
-    return { ...nothing, reliesOn: [], progress: undefined, memory: given.isStanding ? lastingMemory(observe(given)) : undefined };
+  if (given.progress === undefined && given.nodes.every(isDone)) return given.isStanding ? betweenRollouts(observe(given)) : nothing;
   const seen = observe(given);
   const { context, progress: observed, verdicts } = seen;
   const reliesOn = judgedNodes(given, seen);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
   const free = given.freeSlots - slotsOfVerdicts(given, seen);
-  const byPolicy = waiting.length > 0 ? policyBlocker(seen) : lastWaveBlocker(seen);
+  const byPolicy = (waiting.length > 0 ? policyBlocker(seen) : undefined) ?? lastWaveBlocker(seen);
   const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstVerdict(seen) : undefined);
 
   const next = nextNodes(given, seen, blocker, free);
   const { again, picked, skipped } = next;
   const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
-    return { ...nothing, reliesOn, progress: undefined, memory: lastingMemory(seen) };
+    return { ...nothing, reliesOn, memory: lastingMemory(seen) };
 
+  const { alarm, calls: notifications, failedWorkloads } = alarmOf(seen);
   const started = picked.filter(({ name }) => start.includes(name));
   const progress = recordStarts(
     seen,
-    { ...observed, ...stored, ...next.stored, lateSince: next.lateSince(started.length) },
+    { ...observed, ...stored, ...next.stored, failedWorkloads, lateSince: next.lateSince(started.length) },
     started,
     blocker?.code === 'PODS_NOT_READY',
   );
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
-  const [requeueAt] = [...ends, ...closingTimes(progress, context.time).map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
+  const times = [...closingTimes(progress, context.time), ...verdictTimes(seen)];
+  const [requeueAt] = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const isTrial = dueTrial(context, progress, seen);
   const isTrialDue =
     isTrial !== undefined && (trialRunning({ ...seen, progress }) !== undefined || waiting.some(({ name }) => isTrial(name)));
@@ -70,7 +96,8 @@ export function decideStarts(given: StartContext): Starts {
     start,
     skipped,
     verdicts,
-    calls,
+    calls: [...calls, ...notifications],
+    alarm,
     soaking,
     isTrialDue,
     requeueAt,
@@ -78,12 +105,13 @@ export function decideStarts(given: StartContext): Starts {
     reliesOn: withControlPlane(given, reliesOn, start),
     blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
     toStage: next.toStage,
-    warnings: [...windowWarnings(context, observed), ...(observed.trial?.outcome === 'idle' ? [idleCanary(observed)] : [])],
-    memory: given.isStanding && given.progress === undefined ? lastingMemory(seen) : undefined,
-    trial: trialRunning(seen),
-    harm: objections(observed, seen).flatMap(({ node, stage, cause }) =>
-      stage === 'failed' ? `on updated node ${node.name}, ${cause}` : [],
-    )[0],
+    warnings: [
+      ...windowWarnings(context, observed),
+      ...(observed.trial?.outcome === 'idle' && !observed.trial.givesBack ? [idleCanary(observed)] : []),
+    ],
+    memory:
+      given.isStanding && given.progress === undefined ? lastingMemory({ ...seen, progress: { ...observed, failedWorkloads } }) : undefined,
+    drains: drainOrdersOf(seen),
   };
 }
 
@@ -100,14 +128,16 @@ function lastingMemory(seen: Observation): PoolMemory | undefined {
   const { members = [] } = seen.context;
   const memory = memoryOf(seen.context, seen.progress);
   const isOpen = members.length === 0 || members.some((each) => isRecent({ ...seen.context, progress: undefined }, each));
-  const isKept = isOpen || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
+  const isKept = isOpen || seen.standing.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
   return isKept && Object.values(memory).some(Boolean) ? memory : undefined;
 }
 
 /** The updated nodes whose health is looked at. */
 function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext, { updated }: Observation): readonly string[] {
-  const { tracked = [], running, canaries, lastWave, hooks = [], trial } = progress;
-  const tried = trial === undefined || trial.outcome !== undefined ? [] : updated.slice(0, 10);
+  const { tracked = [], running, canaries, lastWave, hooks = [], trial, failedWorkloads = [] } = progress;
+  const isTrying =
+    (trial !== undefined && trial.outcome === undefined) || failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
+  const tried = isTrying ? updated.slice(0, 10) : [];
   const names = [
     ...[...tracked, ...running, ...tried].map(({ name }) => name),
     ...canaries,
@@ -125,8 +155,11 @@ function withControlPlane({ controlPlane, nodeNamed }: StartContext, judged: rea
 }
 
 /** While updates run there is nothing to prove yet. */
-const lastWaveBlocker = (seen: Observation): BlockerOfPolicy | undefined =>
-  seen.context.nodes.every((each) => isDone(each) || seen.verdicts.has(nameOf(each.node))) ? proofBlocker(seen) : undefined;
+function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
+  const { nodes, setAside } = seen.context;
+  const isOver = (each: RolloutNode): boolean => isDone(each) || seen.verdicts.has(each.name) || isLeftOut(setAside, each.name);
+  return nodes.every(isOver) ? proofBlocker(seen) : undefined;
+}
 
 /** Slots that verdicts keep, apart from those that the caller has counted. */
 function slotsOfVerdicts({ nodeNamed, missingCount = 0 }: StartContext, { verdicts }: Observation): number {
@@ -147,13 +180,14 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
   const remembered = disturbed.length === 0 ? {} : seen.witnesses.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
-  const ours = start.filter((name) => !isByPerson(context.nodeNamed(name)!));
+  const retried = seen.standing.length > 0 ? start.find((name) => !takesFix(seen, context.nodeNamed(name)!)) : undefined;
+  const ours = start.filter((name) => name !== retried && !isByPerson(context.nodeNamed(name)!));
   const workers = ours.filter((name) => !isControlPlaneNode(context.nodeNamed(name)!.node));
   const [isMissing, isOver] = [missingCanaries(context, progress) !== undefined, hasSoaked(progress, rules)];
   const isSecondSoak = isMissing && isOver && workers.length > 0;
   const canaries = isSecondSoak ? workers : isMissing && !isOver ? [...progress.canaries, ...ours] : progress.canaries;
   const isTrial = dueTrial(context, progress, seen);
-  const [tried, { unproven }] = [isTrial && ours.find(isTrial), progress];
+  const tried = isTrial && ours.find(isTrial);
   const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
   const isWaitedFor = policy.waitForPods === true;
   return {
@@ -161,7 +195,8 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
     running,
     canaries,
     ...(isSecondSoak && { soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy: undefined }),
-    ...(tried !== undefined && { trial: { node: tried }, unproven: unproven && { ...unproven, tries: (unproven.tries ?? 0) + 1 } }),
+    ...(tried !== undefined && { trial: { node: tried } }),
+    ...(retried !== undefined && { trial: { node: retried, givesBack: true } }),
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
     ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),

@@ -1,24 +1,24 @@
 // Which of the recently updated nodes are ill. While one is, no other node starts and the rollout does not end.
-import type { Pod } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { isReady, lazy, own, podName } from '../../objects/helpers.js';
-import { day, minute, timestamp } from '../../objects/time.js';
+import { isReady, lazy, own } from '../../objects/helpers.js';
+import { day, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { crashedWithin, lastingNameOf, longestBackoff, rejectionProblem, startupAllowance } from './pods.js';
+import { followFailedWorkloads, isPodOf, standingOf } from './failed-workloads.js';
+import { rejectionProblem, startupAllowance } from './pods.js';
 import { type Tracking, worseIn } from './tracks.js';
-import { belongsToNode, type Testimony, type Witnesses } from './witnesses.js';
+import { belongsToNode, type Testimony } from './witnesses.js';
 
 /** What is held against a recently updated node. Only the stage `failed` is an illness. */
-export interface Finding extends Pick<Testimony, 'stage' | 'cause' | 'until'> {
+export interface Finding extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
   readonly node: RolloutNode;
-  readonly pod?: Pod;
 }
 
 export interface Health {
@@ -26,18 +26,23 @@ export interface Health {
   readonly updated: readonly RolloutNode[];
   readonly findings: readonly Finding[];
   readonly ill: RolloutProgress['ill'];
+  readonly failedWorkloads: readonly FailedWorkload[];
+  /** Those of them that stand against the version. */
+  readonly standing: readonly FailedWorkload[];
 }
 
-/** A container without a readiness probe is ready between two crashes, so a node whose pod crashed has to stay well for this long. */
-const calmMilliseconds = minute;
 /** An outage must not fill the record. */
 const maximumIll = 100;
 
 const takesFix = { stage: 'slow', cause: 'the update that may end its illness has not finished' } as const;
 
-/** Whether the node was updated in the running rollout or in the last 24 hours. */
-export const isRecent = ({ progress, isNewRollout, time }: StartContext, { isOfThisRollout, marks: found }: RolloutNode): boolean =>
-  (isOfThisRollout === true && progress !== undefined && isNewRollout !== true) || time - (successTime(found) ?? 0) < day;
+/** Whether the node was updated in the running rollout or in the last 24 hours. While a verdict stands, no update grows old. */
+export function isRecent(context: StartContext, { isOfThisRollout, marks: found }: RolloutNode): boolean {
+  const { progress, memory, isNewRollout, time } = context;
+  if (isOfThisRollout === true && progress !== undefined && isNewRollout !== true) return true;
+  const [oldest] = standingOf(context, (progress ?? memory)?.failedWorkloads);
+  return (oldest === undefined ? time : Date.parse(oldest.seenAt)) - (successTime(found) ?? 0) < day;
+}
 
 /** Returns a function that says whether a node is without the update. In a standing pool, that includes hosts that have not asked yet. */
 export function oldNodes(context: StartContext, { ill }: RolloutProgress, tracks: readonly Track[]): (name: string) => boolean {
@@ -53,7 +58,7 @@ export function oldNodes(context: StartContext, { ill }: RolloutProgress, tracks
 
 /** @param context without verdicts */
 export function observeHealth(context: StartContext, progress: RolloutProgress, tracking: Tracking): Health {
-  const { members = [], setAside, nodeNamed, time, now } = context;
+  const { members = [], setAside, nodeNamed } = context;
   const { tracks, witnesses } = tracking;
   const isJudged = (each: RolloutNode): boolean =>
     (own(progress.ill, each.name) !== undefined || tracks.has(each.name) || isRecent(context, each)) &&
@@ -63,31 +68,34 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
     whyBeingRemoved(each.node) === undefined;
   // A forecast has no members, and only its canaries count.
   const judged = (members.length > 0 ? members : progress.canaries.flatMap((name) => nodeNamed(name) ?? [])).filter(isJudged);
-  const [findings, ill] = [[] as Finding[], new Map<string, string>()];
-  for (const node of judged) {
+  const wasIll = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
+  const found = judged.flatMap((node): readonly Finding[] => {
     const { name, state, phase } = node;
-    const before = own(progress.ill, name);
     const isAway = (state === 'updating' || state === 'failed' || holdsSlot(phase)) && !tracking.verdicts.has(name);
-    if (isAway && before === undefined) continue;
-    const found = isAway ? [takesFix] : findingsOn(context, progress, tracking, node);
-    findings.push(...found.map((each) => ({ ...each, node })));
-    if (found[0]?.stage === 'failed' || (before !== undefined && found[0]?.stage === 'slow')) ill.set(name, '');
-    else if (before !== undefined) {
-      const [pod, until] = [lateCrash(context, witnesses, name), Date.parse(before || now) + calmMilliseconds];
-      if (pod === undefined || time >= until) continue;
-      ill.set(name, before || now);
-      findings.push({ node, pod, stage: 'slow', until, cause: `pod ${podName(pod)} has only just stopped crashing` });
-    }
-  }
+    if (isAway) return wasIll(node) ? [{ ...takesFix, node }] : [];
+    return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
+  });
+
+  const updated = judged.filter(({ state }) => state === 'done');
+  const failedWorkloads = followFailedWorkloads(context, progress.failedWorkloads ?? [], { findings: found, witnesses, updated });
+  const standing = standingOf(context, failedWorkloads);
+  // A pod that crashes again and again never shows five minutes of failure by itself.
+  const findings = found
+    .map((each): Finding => (each.hasError && standing.some((one) => isPodOf(one, each.pod)) ? { ...each, stage: 'failed' } : each))
+    .sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed'));
+  const ill = new Set([
+    ...findings.filter(({ node, stage }) => stage === 'failed' || (stage === 'slow' && wasIll(node))).map(({ node }) => node.name),
+    ...standing.flatMap(({ nodes }) => nodes).filter((name) => judged.some((each) => each.name === name)),
+  ]);
+  const names = [...ill].sort().slice(0, maximumIll);
   return {
-    updated: judged.filter(({ state }) => state === 'done'),
-    findings: findings.sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed')),
-    ill: ill.size > 0 ? Object.fromEntries([...ill].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumIll)) : undefined,
+    updated,
+    findings,
+    failedWorkloads,
+    standing,
+    ill: ill.size > 0 ? Object.fromEntries(names.map((name) => [name, ''])) : undefined,
   };
 }
-
-const lateCrash = ({ podsOn, time }: StartContext, witnesses: Witnesses, name: string): Pod | undefined =>
-  podsOn(name).find((pod) => crashedWithin(pod, longestBackoff, time) && witnesses.comparison(pod, 'fails') !== undefined);
 
 function findingsOn(
   context: StartContext,
@@ -117,23 +125,16 @@ function findingsOn(
   return [...ofNode, ...testimonies];
 }
 
-/** Names the witness, the comparison and the way out. */
+/** Says what was seen. A workload that stands against the version has a blocker of its own. */
 export function illnessBlocker({ node: { name }, pod, stage, cause, until }: Finding, isCanary = false): BlockerOfPolicy {
   const code = isCanary ? 'CANARY_UNHEALTHY' : pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
-  const exempt = pod === undefined ? '' : ` name ${lastingNameOf(pod)} under mayChange in the policy, or`;
-  const wayOut = advice({
-    type: 'accept',
-    node: name,
-    intro: `repair it, or update it to a fixed version; if the version is not at fault,${exempt}`,
-  });
+  const onNode = `on ${isCanary ? 'canary' : 'updated node'} ${name}, ${cause}`;
+  const ofNode = `${isCanary ? `canary ${name} is unhealthy` : `${name} is ill since its update`}: ${cause}`;
+  const repair = `repair ${pod === undefined ? 'it' : 'the applications'}, or give the pool a fixed version`;
+  const wayOut = advice({ type: 'accept', node: name, intro: `${repair}; to go on with the node as it is,` });
   const end = until === undefined || Number.isNaN(until) ? undefined : timestamp(until);
-  const found: Blocker =
-    stage === 'failed'
-      ? blocked(code, `${isCanary ? `canary ${name} is unhealthy` : `${name} is ill since its update`}: ${cause}`, wayOut)
-      : blocked(code, `on ${isCanary ? 'canary' : 'updated node'} ${name}, ${cause}`, {
-          help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${end} at the latest`}`,
-          until: end,
-        });
+  const wait = { help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${end} at the latest`}`, until: end };
+  const found: Blocker = stage === 'failed' ? blocked(code, pod === undefined ? ofNode : onNode, wayOut) : blocked(code, onNode, wait);
   // The exported types list only the codes that they began with.
   return found as BlockerOfPolicy;
 }

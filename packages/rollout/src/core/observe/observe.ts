@@ -1,15 +1,19 @@
-import { marks } from '@gardener-inplace/api';
+import { marks, type Pod } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
+import { inOrder } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
 import { nodeInState, type RolloutNode } from '../node.js';
 import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
+import { storedWorkloads, withNewTarget } from './failed-workloads.js';
 import { type Health, observeHealth, oldNodes } from './illness.js';
+import { shouldBeReady } from './pods.js';
+import { provenWorkloads } from './proven.js';
 import { observeCanaries } from './soak.js';
 import { type Tracking, trackNodes } from './tracks.js';
-import { observeTrial, observeUnproven } from './trial.js';
-import { witnessesOf } from './witnesses.js';
+import { observeTrials } from './trial.js';
+import { type Witnesses, witnessesOf } from './witnesses.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 
 /** What the objects prove about a rollout. */
@@ -19,6 +23,8 @@ export interface Observation extends Tracking, Health {
   readonly progress: RolloutProgress;
   /** Why the last wave has not recovered, with `waitForPods`. */
   readonly recovery: RecoveryProblem | undefined;
+  /** Once every node is done: a pod that a drain has moved, and that may have been waiting for the last node. */
+  readonly unplaced: Pod | undefined;
 }
 
 const measuredNodes = 5;
@@ -32,19 +38,22 @@ export function observe(given: StartContext): Observation {
   const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
   // The pods that the last version took down are still missed, and excuse nothing.
   const { workloads, workloadFacts, unseenSince: since } = stored;
+  const failed = storedWorkloads(given, stored);
   const base = {
     ...(isNew ? { ...noProgress, ...memoryOf(given, stored), workloads, workloadFacts, unseenSince: since } : stored),
     durations,
     netDurations,
     expected: rules.expected,
+    failedWorkloads: isNew && given.isNewRound !== true ? withNewTarget(given, failed) : failed,
+    proven: provenWorkloads(given, stored),
+    unproven: undefined,
   };
   const earlier = isNew ? withoutVerdicts(given, stored) : tracksOf(stored);
   const tracking = trackNodes(given, base, earlier, witnessesOf(given, base, oldNodes(given, base, earlier)));
   const context = withVerdicts(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
-  const trial = observeTrial(given, base, health);
-  const unproven = observeUnproven(given, base, health);
-  const observed = { ...observeNodes(context, base), ill: health.ill, trial, unproven };
+  const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
+  const observed = { ...observeNodes(context, base), ...observeTrials(given, base, health), ill: health.ill, failedWorkloads };
   const progress = observeCanaries(context, observed, { ...tracking, ...health });
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];
@@ -56,23 +65,30 @@ export function observe(given: StartContext): Observation {
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
   const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
+  const unplaced = unplacedPod(context, tracking.witnesses);
   return {
     ...tracking,
     ...health,
     tracks,
     context,
     recovery,
-    progress: { ...progress, unseenSince, ...packTracks([...tracks.values()]) },
+    unplaced,
+    progress: { ...progress, unseenSince, unplacedSince: unplaced && (base.unplacedSince ?? now), ...packTracks([...tracks.values()]) },
   };
 }
 
+function unplacedPod({ progress, nodes, pods = [] }: StartContext, witnesses: Witnesses): Pod | undefined {
+  if (progress === undefined || nodes.some(({ state }) => state !== 'done')) return undefined;
+  return inOrder(pods.filter((pod) => !pod.spec?.nodeName && shouldBeReady(pod))).find(
+    (pod) => witnesses.isMissed(pod) && !witnesses.isExcused(pod, 'fails'),
+  );
+}
+
 /** What outlasts a new target, and the end of a rollout. */
-export const memoryOf = ({ isStanding }: StartContext, { wasReady, broken, ill, lastEndedAt }: RolloutProgress): PoolMemory => ({
-  wasReady,
-  broken,
-  ill,
-  lastEndedAt: isStanding === true ? lastEndedAt : undefined,
-});
+export function memoryOf({ isStanding }: Pick<StartContext, 'isStanding'>, progress: RolloutProgress): PoolMemory {
+  const { wasReady, broken, ill, failedWorkloads, proven, lastEndedAt } = progress;
+  return { wasReady, broken, ill, failedWorkloads, proven, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
+}
 
 /** A node that had finished needs an update again, so the pool was changed once more. */
 const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, running }: RolloutProgress): boolean =>

@@ -1,7 +1,15 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
 import { controllerOf, findCondition, isReady, podName } from '../../objects/helpers.js';
-import { type ContainerStatus, hasExitedCleanly, isBackedOff, isDown, isRejected, lastCrashOf } from '../../objects/pod-status.js';
+import {
+  type ContainerStatus,
+  hasExitedCleanly,
+  isBackedOff,
+  isDown,
+  isRejected,
+  lastCrashOf,
+  wasEndedByReboot,
+} from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
 
 /** A pod that is merely starting must not restart a soak. */
@@ -29,7 +37,7 @@ export const isActive = ({ metadata, status }: Pod): boolean =>
 
 export const isServing = (pod: Pod): boolean => isActive(pod) && isReady(pod);
 
-const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
+export const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.initContainerStatuses ?? []),
   ...(status?.containerStatuses ?? []),
 ];
@@ -47,10 +55,9 @@ export function isUnready(pod: Pod): boolean {
 export const isCrashLooping = (pod: Pod): boolean =>
   isActive(pod) && containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
 
-/** A container that a reboot has ended gets the exit code 255. */
 export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boolean =>
   containersOf(pod).some(
-    (status) => status.lastState?.terminated?.exitCode !== 255 && Math.abs(time - Date.parse(lastCrashOf(status) ?? '')) < milliseconds,
+    (status) => !wasEndedByReboot(status.lastState?.terminated) && Math.abs(time - Date.parse(lastCrashOf(status) ?? '')) < milliseconds,
   );
 
 /** What is wrong with a pod. */
@@ -67,28 +74,37 @@ export interface Symptom {
 
 const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
 
-export function symptomOf(pod: Pod, time: number, node: Node | undefined): Symptom | undefined {
-  if (isReady(pod) || !isActive(pod)) return undefined;
-  if (isCrashLooping(pod)) return { kind: 'fails', stage: 'failed', hasError: true, text: 'is crash-looping' };
-  const [ready, isPending] = [findCondition(pod, 'Ready'), pod.status?.phase === 'Pending'];
-  if (!isPending && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) return undefined;
-  const [error] = containersOf(pod).flatMap(({ state }) => {
-    const { waiting: { reason = 'ContainerCreating' } = {}, terminated: { exitCode = 0 } = {} } = state ?? {};
-    return usualWaits.includes(reason) ? (exitCode === 0 || exitCode === 255 ? [] : `exit code ${exitCode}`) : reason.slice(0, 60);
-  });
-  // The API server dates the creation. The other times are the host's, whose clock may be ahead.
-  const created = Date.parse(pod.metadata?.creationTimestamp ?? '');
-  const isNew = time - created < loadingAllowance && staysBecause(pod) === undefined;
-  const changes = [ready, findCondition(node, 'Ready')].map((each) => Date.parse(each?.lastTransitionTime ?? '') || 0);
-  const latest = Math.max(created || 0, ...changes.filter((each) => each < time + startupAllowance));
-  const since = isNew ? created : latest || (changes[0] ? 0 : time);
-  const until = since + (isNew && error === undefined ? loadingAllowance : startupAllowance);
-  const stage = time >= until ? 'failed' : error !== undefined || time - since > startupAllowance ? 'slow' : 'starting';
-  const text = error === undefined ? (isPending ? 'has not started' : 'is not ready') : `does not start (${error})`;
-  return { kind: isPending || error !== undefined ? 'fails' : 'unready', stage, hasError: error !== undefined, text, until };
+/** Why a container does not run, unless it is merely starting. */
+function errorOf({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
+  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) return waiting.reason.slice(0, 60);
+  return terminated?.exitCode && !wasEndedByReboot(terminated) ? `exit code ${terminated.exitCode}` : undefined;
 }
 
-/** The same for all ReplicaSets of a Deployment and all Jobs of a CronJob, whose names differ only in their last part. */
+function textOf(pod: Pod, error: string | undefined): string {
+  if (isCrashLooping(pod)) return 'is crash-looping';
+  if (error !== undefined) return `does not start (${error})`;
+  return pod.status?.phase === 'Pending' ? 'has not started' : 'is not ready';
+}
+
+export function symptomOf(pod: Pod, time: number, node: Node | undefined): Symptom | undefined {
+  if (isReady(pod) || !isActive(pod)) return undefined;
+  const ready = findCondition(pod, 'Ready');
+  const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
+  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) return undefined;
+  const error = containersOf(pod).map(errorOf).find(Boolean);
+  const hasError = error !== undefined || isCrashLooping(pod);
+  // The API server dates the creation. The other times are the host's, whose clock may be ahead.
+  const created = Date.parse(pod.metadata?.creationTimestamp ?? '');
+  const isLoading = !hasError && time - created < loadingAllowance && staysBecause(pod) === undefined;
+  const changes = [ready, findCondition(node, 'Ready')].map((each) => Date.parse(each?.lastTransitionTime ?? '') || 0);
+  const latest = Math.max(created || 0, ...changes.filter((each) => each < time + startupAllowance));
+  const since = isLoading ? created : latest || (changes[0] ? 0 : time);
+  const until = since + (isLoading ? loadingAllowance : startupAllowance);
+  const stage = time >= until ? 'failed' : hasError || time - since > startupAllowance ? 'slow' : 'starting';
+  return { kind: cannotRun || hasError ? 'fails' : 'unready', stage, hasError, text: textOf(pod, error), until };
+}
+
+/** The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards counting too few workloads. */
 function familyOf(pod: Pod): string {
   const { kind = '', name = podName(pod) } = controllerOf(pod) ?? {};
   return `${pod.metadata?.namespace}/${['ReplicaSet', 'Job'].includes(kind) ? name.replace(/-[^-]*$/, '') : name}`;

@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
+import { nameOf, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
 import { automatic, type RolloutNode } from '../node.js';
@@ -19,6 +19,13 @@ const longestGap = 5 * minute;
 
 const isBack = (each: RolloutNode | undefined): boolean => each?.state === 'done' && each.isLent !== true;
 
+/** How the record last saw a canary. What such a one had passed before does not vouch for the version. */
+function wasUnwell({ progress }: StartContext, name: string): boolean {
+  const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
+  const isWorse = tracked.some((each) => each.name === name && each.state !== 'back' && each.state !== 'updating');
+  return isWorse || failedTrials > 0 || own(ill, name) !== undefined || failedWorkloads.some(({ nodes }) => nodes.includes(name));
+}
+
 /** Brings the canaries and their soak up to date. */
 export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking & Health): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
@@ -26,9 +33,16 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
   const serves = (name: string): boolean =>
     tracking.tracks.has(name) &&
     !context.setAside?.has(name) &&
+    !(progress.trial?.givesBack === true && progress.trial.node === name) &&
     nodeNamed(name)?.state !== 'waiting' &&
     nodeNamed(name)?.selection !== 'by-person';
   const kept = progress.canaries.filter(serves);
+  const hasLostUnwell = progress.canaries.some((name) => !kept.includes(name) && wasUnwell(context, name));
+  if (hasLostUnwell) {
+    const withoutProof = { soakingSince: undefined, soakedAt: undefined, failedTrials: undefined, canaries: kept };
+    const trial = progress.trial?.outcome === undefined ? progress.trial : undefined;
+    return observeCanaries(context, { ...progress, ...withoutProof, trial }, tracking);
+  }
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
   const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => isBack(nodeNamed(name)));

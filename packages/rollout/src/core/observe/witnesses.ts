@@ -3,6 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { staysBecause } from '../../drain/pods.js';
+import { successTime } from '../../node/history.js';
 import { controllerOf, countOf, groupBy, isReady, lazy, memoized, own, podName } from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import { day } from '../../objects/time.js';
@@ -20,22 +21,33 @@ import {
   symptomOf,
   workloadOf,
 } from './pods.js';
+import { mayChange, namedWorkloadOf, titleOf } from './workload-names.js';
 
 /** What a pod holds against its node. */
 export interface Testimony extends Symptom {
   readonly pod: Pod;
-  /** The witness and the comparison. */
+  /** The pod and its trouble. */
+  readonly sighting: string;
+  /** The same with the comparison. */
   readonly cause: string;
+  /** Its workload is known to have run without the update. A Job's pod ends by itself, so it shows nothing of the kind. */
+  readonly wasWell: boolean;
 }
 
 type Kind = Symptom['kind'] | 'restarts';
-type Memory = Pick<RolloutProgress, 'wasReady' | 'broken'>;
+type Memory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'proven'>;
 
 export interface Witnesses {
-  /** Whether the pod had such trouble before, its workload has it on old nodes too, or the policy lets it change. */
+  /** Whether a node is without the update. */
+  isOld(node: string): boolean;
+  /** Whether the pod had such trouble before, its workload has it on old nodes too or has proved itself, or a person has allowed it. */
   isExcused(pod: Pod, kind: Kind, track?: Track): boolean;
   /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
   comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
+  /** Whether half of a witness's pods on old nodes have had such trouble for minutes. */
+  failsOnOldNodes(key: string, kind: Symptom['kind']): boolean;
+  /** Whether a drain has moved the pod's workload, which now has fewer ready pods than before. */
+  isMissed(pod: Pod): boolean;
   /** The most serious first. */
   against(node: string, track?: Track): readonly Testimony[];
   /** The pods on a node, without rejected ones that are excused. */
@@ -53,29 +65,29 @@ export const belongsToNode = (pod: Pod): boolean => ['daemon-set', 'mirror'].inc
 const revisionOf = ({ metadata }: Pod): string => metadata?.labels?.['controller-revision-hash'] ?? '';
 
 /** A StatefulSet keeps its name when its template changes, but another template is another witness. */
-function workloadName(pod: Pod): string {
+function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
   return kind === 'StatefulSet' ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}` : lastingNameOf(pod);
 }
 
 /** Letters first, so that no key is an integer and the order of the keys is kept. */
-export const witnessKey = (pod: Pod): string => `w${fnv32a(workloadName(pod)).toString(36)}`;
+export const witnessKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).toString(36)}`;
 
 /** The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that a whole workload has. */
 const podEntry = (pod: Pod): string => (belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod));
-const workloadEntry = (pod: Pod, kind: Kind): string => `${workloadName(pod)} ${kind}`;
+const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${kind}`;
 const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
 const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
 
 /** @param isOld whether a node is without the update */
-export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Memory, isOld: (node: string) => boolean): Witnesses {
-  const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, time } = context;
+export function witnessesOf(context: StartContext, { wasReady, broken = [], proven }: Memory, isOld: (node: string) => boolean): Witnesses {
+  const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, setAside, time } = context;
   const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
   const symptom = (pod: Pod): Symptom | undefined => symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
   const byOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
-  const revisionsOf = memoized((owner: string) => groupBy(byOwner().get(owner) ?? [], workloadName));
-  const peersOf = (pod: Pod): readonly Pod[] => revisionsOf(workloadOf(pod) ?? '').get(workloadName(pod)) ?? [pod];
+  const revisionsOf = memoized((owner: string) => groupBy(byOwner().get(owner) ?? [], templateName));
+  const peersOf = (pod: Pod): readonly Pod[] => revisionsOf(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
   const has = (pod: Pod, kind: Kind): boolean => {
     if (kind === 'restarts') return crashedWithin(pod, day, time);
     const found = symptom(pod);
@@ -99,21 +111,41 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
     return revisions.size > 0 && !revisions.has(revisionOf(pod));
   }
 
+  function isProven(pod: Pod): boolean {
+    const each = proven && nodeNamed(nodeOf(pod));
+    return each !== undefined && (own(proven, witnessKey(pod)) ?? 0) >= (successTime(each.marks) ?? Infinity);
+  }
+
+  const oldPods = lazy(() =>
+    groupBy(
+      pods.filter((pod) => isActive(pod) && isOld(nodeOf(pod))),
+      witnessKey,
+    ),
+  );
+
+  function failsOnOldNodes(key: string, kind: Symptom['kind']): boolean {
+    const old = oldPods().get(key) ?? [];
+    return old.length > 0 && 2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length;
+  }
+
   function isExcused(pod: Pod, kind: Kind, track?: Track): boolean {
-    const name = lastingNameOf(pod);
-    if (rules.mayChange(name) || known.has(podEntry(pod)) || track?.baseline?.unready.includes(name)) return true;
+    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted' || isProven(pod)) return true;
+    if (known.has(podEntry(pod)) || track?.baseline?.unready.includes(lastingNameOf(pod))) return true;
     if (known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`)) return true;
     return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
   }
 
-  const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
+  const isMissed = (pod: Pod): boolean => factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
+  const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
     if (isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
-    const [{ ready, well }, before] = [factsOf(peersOf(pod)), own(wasReady, witnessKey(pod))];
-    if (well !== undefined && well !== pod) return 'its workload is well on nodes without the update';
-    if (before !== undefined) return `its workload had ${before} ready pods before the update, and has ${ready}`;
-    return belongsToNode(pod) ? 'it belongs to the node, and fails on no node without the update' : undefined;
+    const { ready, well } = factsOf(peersOf(pod));
+    const before = own(wasReady, witnessKey(pod));
+    const workload = titleOf(namedWorkloadOf(pod));
+    if (well !== undefined && well !== pod) return `${workload} is well on nodes without the update`;
+    if (before !== undefined) return `${workload} had ${before} ready pods before the update, and has ${ready}`;
+    return belongsToNode(pod) ? `${workload} fails on no node without the update` : undefined;
   }
 
   function against(name: string, track?: Track): readonly Testimony[] {
@@ -132,11 +164,14 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
     return suspects
       .flatMap(({ pod, ...found }) => {
         const isStuck = isDead && !belongsToNode(pod);
-        const why = comparison(pod, found.kind, track) ?? (isStuck && areSeveral ? 'no other workload starts there either' : undefined);
+        const compared = comparison(pod, found.kind, track);
+        const why = compared ?? (isStuck && areSeveral ? 'no other workload starts there either' : undefined);
         // Pods come and go all the time, so a slow one holds nodes back only if its workload misses it.
         const isSlow = (isStuck && !factsOf(peersOf(pod)).hasRun) || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
         const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
-        return why === undefined ? [] : ({ ...found, pod, stage, cause: `pod ${podName(pod)} ${found.text}, while ${why}` } as const);
+        const sighting = `pod ${podName(pod)} ${found.text}`;
+        const wasWell = compared !== undefined && controllerOf(pod)?.kind !== 'Job';
+        return why === undefined ? [] : ({ ...found, pod, stage, sighting, cause: `${sighting}, while ${why}`, wasWell } as const);
       })
       .sort((a, b) => seriousness[a.stage] - seriousness[b.stage] || (a.cause < b.cause ? -1 : 1));
   }
@@ -144,7 +179,7 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
   function remember(nodes: readonly string[]): Memory {
     const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Set(known)];
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
-    for (const [pod, ...others] of groupBy(onNodes, workloadName).values()) {
+    for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
       const isWitness = here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
       const count = Math.max(peers.every(isServing) ? 0 : (counts.get(key) ?? 0), factsOf(peers).ready);
@@ -175,5 +210,5 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [] }: Me
   }
 
   const judged = (name: string, track?: Track) => podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
-  return { isExcused, comparison, against, judged, remember };
+  return { isOld, isExcused, failsOnOldNodes, isMissed, comparison, against, judged, remember };
 }

@@ -6,6 +6,7 @@ import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { bounded } from './baseline.js';
 import { isActive, isCrashLooping, isServing, isUnready, problemOf, shouldBeReady, workloadOf } from './pods.js';
+import { templateHashSuffix } from './workload-names.js';
 
 /** These keep the stored progress well below the 256 KiB that annotations may take. */
 const maximumWorkloads = 2000;
@@ -76,6 +77,12 @@ export const workloadsToRead = (progress: RolloutProgress, all: readonly Pod[]):
     })
     .slice(0, maximumReads);
 
+/** A ReplicaSet is named after its Deployment. */
+const titleOfOwner = (owner: string): string =>
+  owner.startsWith('ReplicaSet/') && templateHashSuffix.test(owner)
+    ? owner.replace(templateHashSuffix, '').replace('ReplicaSet/', 'Deployment ')
+    : owner.replace('/', ' ');
+
 /** Why the pods of the last wave do not count as ready again. */
 export interface RecoveryProblem {
   readonly cause: string;
@@ -99,7 +106,7 @@ export function recoveryProblem(
     if (ready >= wanted) continue;
     const unready = pods.find((pod) => !isUp(pod));
     if (unready !== undefined) return { cause: problemOf(unready) };
-    const cause = `${owner?.replace('/', ' ') ?? `the workload with UID ${uid}`} has ${ready} of ${wanted} pods`;
+    const cause = `${owner === undefined ? `the workload with UID ${uid}` : titleOfOwner(owner)} has ${ready} of ${wanted} pods`;
     if (desired !== undefined) return { cause, missing: 'wanted' };
     if (isFinite !== true) unseen ??= { cause, missing: 'unseen' };
   }

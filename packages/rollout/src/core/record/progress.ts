@@ -2,6 +2,7 @@ import { amount, flag, list, map, moment, object, scalar, type Shape, text } fro
 import { parseJson } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
 import type { CheckResult, HookedNode } from '../gates/calls/types.js';
+import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
 
 /** What a node was like before its update. */
 export interface Baseline {
@@ -62,7 +63,7 @@ export interface ClosedNode {
   readonly stuckSince?: string | undefined;
 }
 
-/** The drain that tries the canary under load. */
+/** A drain that tries the updated nodes under load. */
 export interface Trial {
   readonly node: string;
   readonly drainedAt?: string | undefined;
@@ -70,9 +71,11 @@ export interface Trial {
   readonly calmSince?: string | undefined;
   /** `idle`: no evicted pod has run on an updated node. */
   readonly outcome?: 'ran' | 'idle' | undefined;
+  /** It tries a workload that stands against the version, so the node is given back whatever happens. */
+  readonly givesBack?: boolean | undefined;
 }
 
-export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'lastEndedAt'>;
+export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'proven' | 'lastEndedAt'>;
 
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
@@ -119,13 +122,18 @@ export interface RolloutProgress {
   readonly broken?: readonly string[] | undefined;
   /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
   readonly wasReady?: Readonly<Record<string, number>> | undefined;
-  /** The nodes that have been seen ill, each with the time since when it seems well again, or an empty string. */
+  /** Its keys are the nodes that have been seen ill. */
   readonly ill?: Readonly<Record<string, string>> | undefined;
+  readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
+  /** By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to this time, in milliseconds. */
+  readonly proven?: Readonly<Record<string, number>> | undefined;
   readonly trial?: Trial | undefined;
-  /** A key of `wasReady` whose pod has failed on an updated node, since when no waiting node has had a ready one, and its tries in a row. */
-  readonly unproven?:
-    | { readonly witness: string; readonly missingSince?: string | undefined; readonly tries?: number | undefined }
-    | undefined;
+  /** How many trials in a row have not shown that the version is good. */
+  readonly failedTrials?: number | undefined;
+  /** Only from earlier releases: a key of `wasReady` whose pod has failed on an updated node. */
+  readonly unproven?: { readonly witness: string } | undefined;
+  /** Since when only a pod that has no node yet keeps the rollout from ending. */
+  readonly unplacedSince?: string | undefined;
   readonly tracked?: readonly TrackedNode[] | undefined;
   /** Nodes of one pool are mostly alike, so equal baselines are stored once. */
   readonly baselines?: readonly Baseline[] | undefined;
@@ -235,8 +243,12 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   broken: list(text),
   wasReady: map(amount),
   ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
-  trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle') }, ['node']),
-  unproven: object({ witness: text, missingSince: recent, tries: amount }, ['witness']),
+  failedWorkloads: list(failedWorkloadShape),
+  proven: map(amount),
+  trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle'), givesBack: flag }, ['node']),
+  failedTrials: amount,
+  unproven: object({ witness: text }, ['witness']),
+  unplacedSince: recent,
   tracked: list(trackedNode),
   baselines: list(baselineShape),
   targets: map(text),

@@ -8,7 +8,7 @@ export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
 
 export const setAsideKinds = { gone: 'gone for good', repair: 'waiting for repair', accepted: 'accepted as it is' } as const;
 
-/** A person's decision that rollouts go on without a node. */
+/** A person's decision that rollouts go on without a node, or in spite of a workload that has failed on updated nodes. */
 export interface SetAside {
   /** `gone` ends when another node of that name registers, and `accepted` with the node's next update. `repair` lasts until it is undone. */
   readonly as: keyof typeof setAsideKinds;
@@ -19,7 +19,7 @@ export interface SetAside {
 export interface StoredSetAside extends SetAside {
   /** RFC 3339. */
   readonly at: string;
-  /** The node, and for `accepted` the end of the update, that the decision is about. */
+  /** The node, and for `accepted` the end of the update, that the decision is about. For a workload, when it was first seen to fail. */
   readonly uid?: string | undefined;
   readonly updatedAt?: string | undefined;
 }
@@ -47,16 +47,21 @@ export function readSetAside(metadata: ObjectMeta | undefined): readonly (readon
 }
 
 /** The UID of the node with this name, or of the one that the rollout misses. */
-export const knownUid = (name: string, node: Node | undefined, progress: RolloutProgress | undefined): string | undefined =>
+export const knownUid = (name: string, node: Node | undefined, progress: Partial<RolloutProgress> | undefined): string | undefined =>
   node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
+
+/** A workload is named as `namespace/name`, and no node's name has a slash. */
+export const isWorkloadName = (name: string): boolean => name.includes('/');
 
 /** The decisions on these objects that still apply. */
 export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
   nodes: readonly Node[],
-  progress: RolloutProgress | undefined,
+  progress: Partial<RolloutProgress> | undefined,
 ): ReadonlyMap<string, StoredSetAside> {
   const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
+    if (isWorkloadName(name))
+      return as === 'accepted' && progress?.failedWorkloads?.some((each) => each.name === name && each.seenAt === updatedAt) === true;
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
     if (as === 'gone') return (knownUid(name, node, progress) ?? uid) === uid;

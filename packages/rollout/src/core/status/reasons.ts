@@ -10,7 +10,7 @@ import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
-import { awaitedTrial } from '../observe/trial.js';
+import { awaitedTrial } from '../gates/call-off.js';
 import { isDenial } from '../steps/drain-progress.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';

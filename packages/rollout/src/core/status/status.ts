@@ -20,8 +20,8 @@ export interface PoolStatus {
   /** Why no further node starts, or why the pool is not done although none is left to start. */
   readonly blocker: Blocker | undefined;
   /**
-   * What a person has to look at: a failure or an invalid pool at once, and an unplanned wait once the pool has made no
-   * progress for an hour. No decision depends on it.
+   * What a person has to look at: a failure or an invalid pool at once, a workload that fails on updated nodes after a quarter of an
+   * hour, and an unplanned wait once the pool has made no progress for an hour. No decision depends on it.
    */
   readonly needsPerson: Blocker | undefined;
   /** How many `nodes` there are, and how many of them are `done`, `updating` and `failed`. */
@@ -113,7 +113,7 @@ function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInp
   if (failed !== undefined) return named(failed);
   const obstacleOfLine = ({ doubt, member, state }: Line) =>
     doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
-  return open.map(obstacleOfLine).find((each) => hasTrait(each, 'urgent')) ?? alarm;
+  return open.map(obstacleOfLine).find((each) => hasTrait(each, 'urgent')) ?? alarm ?? starts?.alarm;
 }
 
 /** Most reasons of a node do not name it. */

@@ -125,13 +125,14 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   if ((requestGate(node, { setAside, now }) ?? neighbourBlocker({ policy, gates: driver.gates, podsOn, now }, node, others)) !== undefined)
     return true;
   if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined) return true;
-  const { progress, blocker } = starts();
-  if (progress?.ill !== undefined && own(progress.ill, name) === undefined) return true;
+  const { progress, blocker, drains } = starts();
+  const isSpared = drains.fixes.includes(name) || drains.retrial === name;
+  if ((progress?.ill ?? drains.harm) !== undefined && !isSpared) return true;
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (isByPerson(each)) return false;
   const context = { rules: rules(), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };
   if (closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
-  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !progress?.canaries.includes(name);
+  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') return !isSpared && !progress?.canaries.includes(name);
   if (progress === undefined) return false;
   return outsideWindow(context, progress) !== undefined || missesWindow(context, progress, each, slot.since);
 }

@@ -7,9 +7,9 @@ import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { minute, timeoutOf } from '../../objects/time.js';
+import { awaitedTrial, whyCalledOff } from '../gates/call-off.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { awaitedTrial, whyCalledOff } from '../observe/trial.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 
@@ -17,19 +17,22 @@ import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } 
 export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.isGoing) return undefined;
-    if (each.phase === 'Draining') return drain(rollout, each);
+    if (each.phase === 'Draining') return harmTo(rollout, each) === undefined ? drain(rollout, each) : undefined;
     if (each.phase === 'Updating' && rebootRequest(each) !== undefined) return answerReboot(rollout, each);
     if (each.phase === 'Ready' || each.phase === 'Updating') return watchDeadline(rollout, each);
     if (each.phase === 'Failed') return acceptFailure(rollout, each) ?? answerReboot(rollout, each);
     return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
   });
 
-/** Gives back the nodes whose pods do not leave, or fail where they land: a cordon for nothing only costs capacity. */
+const harmTo = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
+  each.marks.claim === undefined || isDrainedElsewhere(rollout, each) ? undefined : whyCalledOff(rollout, each);
+
+/** Gives back the nodes whose pods do not leave, or that must not get the version: a cordon for nothing only costs capacity. */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
     const { why, then } = transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
-    const harm = each.marks.claim && whyCalledOff(rollout, each);
+    const harm = harmTo(rollout, each);
     const untouched = then.filter((effect) => effect !== 'remember refusal');
     if (harm)
       return decide('give-up', `Node/${each.name}`, `${harm}; the node is given back untouched`, markNode(rollout, each, untouched));

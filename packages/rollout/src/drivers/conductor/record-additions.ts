@@ -46,28 +46,17 @@ export function joinPolicy(
 }
 
 /** The first conductors drop these from `progress` with each write, and would be answered with another write for ever. */
+const laterFields: ReadonlySet<string> = new Set(
+  `tracked baselines traces unseenSince broken closed lateSince checks checkedAt hooks wasReady ill trial unproven failedWorkloads
+  failedTrials unplacedSince`.split(/\s+/),
+);
+
 export function splitProgress(text: string | undefined): { readonly progress?: string; readonly moreProgress?: object } {
   const progress = parseProgress(text);
-  if (progress === undefined) return {};
-  const { tracked, baselines, traces, unseenSince, broken, closed, lateSince, checks, checkedAt, hooks, ...rest } = progress;
-  const { wasReady, ill, trial, unproven, ...first } = rest;
-  const more = {
-    tracked,
-    baselines,
-    traces,
-    unseenSince,
-    broken,
-    closed,
-    lateSince,
-    checks,
-    checkedAt,
-    hooks,
-    wasReady,
-    ill,
-    trial,
-    unproven,
-  };
-  return Object.values(more).some((value) => value !== undefined) ? { progress: formatProgress(first), moreProgress: more } : {};
+  const more = Object.entries(progress ?? {}).filter(([key]) => laterFields.has(key));
+  if (progress === undefined || more.length === 0) return {};
+  const first = { ...progress, ...Object.fromEntries(more.map(([key]) => [key, undefined])) };
+  return { progress: formatProgress(first), moreProgress: Object.fromEntries(more) };
 }
 
 /** Undefined if a part is damaged. The first conductors leave `more` behind when they end a rollout. */

@@ -73,6 +73,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
     rollout.driver.unreadable === undefined
       ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found)]
       : [];
+  const untilNextChange = Date.parse(rollout.starts().requeueAt ?? '') - Date.parse(now) || Infinity;
   return {
     ...plan,
     ...(plan.calls && { calls: plan.calls.map((call) => withReadableTarget(call, pool, found.revision)) }),
@@ -81,7 +82,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
     poolStatus,
     phases: poolStatus.nodes.map(({ phase }) => phase),
     decisions: compatible(rollout, usable),
-    requeueAfter: requeueAfter ?? idleMilliseconds,
+    requeueAfter: requeueAfter ?? Math.min(idleMilliseconds, untilNextChange),
     status: {
       observedGeneration: generation,
       nodes: counts.nodes,

@@ -223,6 +223,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
           progress: record?.progress,
           memory,
           isNewRollout,
+          isNewRound: parseTarget(soaked)?.revision === revision,
           ...(isSoakKept && { targets: { [name]: soaked }, changing: { since: record?.progress?.changingSince ?? now } }),
         }),
         // The report says what the node has reached.

@@ -18,7 +18,7 @@ import { type NodesRecord, parseNodesRecord } from './driver.js';
 export const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
 
 export const setAsideOf = (pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes =>
-  setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress);
+  setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress ?? recordOf(pool)?.memory);
 
 /** What a pool has to do with a node, the strongest first. Only a `canary` is in service. */
 const uses = {

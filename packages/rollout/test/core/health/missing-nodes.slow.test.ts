@@ -87,6 +87,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
       pool.newVersion();
     }
     pool.update(first, gpus(amount));
+    pool.after(1);
     expect(pool.started).toEqual(started);
   });
 

@@ -65,7 +65,8 @@ describe.each(planners)('under %s', (_, Rollout) => {
     befall(pool, true);
     expect([pool.update(second), pool.update(third)]).toEqual([4, 4]);
     befall(pool, false);
-    expect(pool.after(0)).toBe(6);
+    pool.after(0);
+    expect(pool.after(1)).toBe(6);
   });
 
   it.each([-120, 120])("an outage restarts the soak although the node's clock is off by %i minutes", (skew) => {

@@ -1,42 +1,23 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { PoolPolicy } from '../../../src/index.js';
-import { type Kind, kinds } from '../../stories/kinds.js';
-import { backedOff, exited, first, fourth, notReady, podOf, ready, type Rollout, second, third, unready } from './rollouts.js';
-
-const every = Object.keys(kinds) as readonly Kind[];
-const automatic = every.filter((kind) => !kind.startsWith('manual'));
-const draining = automatic.filter((kind) => kind !== 'selecting conductor');
-
-const crashing = backedOff(1);
-const pulling = { ...unready, phase: 'Pending', containerStatuses: [{ state: { waiting: { reason: 'ContainerCreating' } } }] };
-const noImage = { ...pulling, containerStatuses: [{ state: { waiting: { reason: 'ImagePullBackOff' } } }] };
-
-const app = (name: string, node: string, status?: object) => podOf('ReplicaSet', name, node, status);
-const daemon = (node: string, status?: object) => podOf('DaemonSet', 'logs', node, status);
-const job = (name: string, status: object) => podOf('Job', name, first, status);
-const revised = (revision: string, pod: Pod): Pod => ({
-  ...pod,
-  metadata: { ...pod.metadata, labels: { 'controller-revision-hash': revision } },
-});
-const database = (revision: string, node: string, status?: object): Pod => revised(revision, podOf('StatefulSet', 'db', node, status));
-
-/** The pods are created now. */
-function land(pool: Rollout, ...pods: readonly Pod[]): Rollout {
-  const created = pods.map((pod) => ({ ...pod, metadata: { ...pod.metadata, creationTimestamp: pool.time() } }));
-  pool.pods = [...pool.pods.filter((pod) => !pods.some(({ metadata }) => metadata?.name === pod.metadata?.name)), ...created];
-  return pool;
-}
-
-const becomes = (pool: Rollout, { metadata, status }: Pod): void =>
-  void (pool.pods = pool.pods.map((pod) => (pod.metadata?.name === metadata?.name ? ({ ...pod, status } as Pod) : pod)));
-
-/** The first node is back, and no other has started. */
-function afterFirst(kind: Kind, before: readonly Pod[], policy: PoolPolicy = {}): Rollout {
-  const pool = kinds[kind](policy, 4);
-  pool.pods = before;
-  return pool.release(first);
-}
+import { kinds } from '../../stories/kinds.js';
+import { exited, first, fourth, notReady, ready, type Rollout, second, third, unready } from './rollouts.js';
+import {
+  afterFirst,
+  app,
+  automatic,
+  becomes,
+  crashing,
+  daemon,
+  database,
+  draining,
+  every,
+  job,
+  land,
+  noImage,
+  pulling,
+  revised,
+} from './workloads.js';
 
 describe.each(every)('%s', (kind) => {
   /** The pods have been there for 40 minutes when the next node could start. */
@@ -55,7 +36,7 @@ describe.each(every)('%s', (kind) => {
       'has one broken replica of three on old nodes',
       [app('web', second), app('web', third), app('web', fourth, crashing)],
       [app('web', first, crashing)],
-      'name apps/web under mayChange',
+      'set apps/web aside as accepted',
     ],
     [
       'had one broken replica on the node itself',
@@ -98,21 +79,10 @@ describe.each(every)('%s', (kind) => {
     expect([pool.started.length, pool.report().isComplete]).toEqual([4, true]);
   });
 
-  it.each<[string, (pool: Rollout) => unknown]>([
-    ['is well', (pool) => becomes(pool, app('web', first))],
-    ['is set aside', (pool) => pool.setAside(first, { as: 'accepted' })],
-    ['has a workload that may change', (pool) => (pool.policy = { ...pool.policy, mayChange: ['apps/web'] })],
-  ])('an illness ends when the node %s', (_, end) => {
-    const pool = judged([app('web', first)], [app('web', first, crashing)]);
-    expect(pool.after(0)).toBe(1);
-    end(pool);
-    expect(pool.after(0)).toBe(2);
-  });
-
   it('the report of the ill node itself names the witness', () => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
-    expect(pool.said()).toContain(`${first} PODS_NOT_STARTING: ${first} is ill since its update: pod apps/web-node-01`);
+    expect(pool.said()).toContain(`${first} PODS_NOT_STARTING: on updated node ${first}, pod apps/web-node-01`);
   });
 
   it('a pod that is ready between two crashes does not end it', () => {
@@ -138,7 +108,7 @@ describe.each(every)('%s', (kind) => {
     expect(pool.started).toEqual([first, first]);
     expect(land(pool.release(first), app('web', first, crashing)).after(0)).toBe(2);
     becomes(pool, app('web', first));
-    expect(pool.after(0)).toBe(5);
+    expect([pool.after(0), pool.after(1)]).toEqual([2, 5]);
   });
 
   it('an update that loses DRA devices leaves the node worse, where slices can be read', () => {
@@ -221,7 +191,7 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
   });
 
   it.each([
-    ['crash', crashing, 0],
+    ['crash', crashing, 5],
     ['never become ready', unready, 30],
   ])('is given back untouched if they %s', (_, status, minutes) => {
     const pool = drained(app('web', first, status));
@@ -229,15 +199,11 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     expect([pool.state(), isOrdered(pool), pool.after(600)]).toEqual(['', false, 2]);
   });
 
-  it('is repeated with a witness that has moved away, and no other node goes meanwhile', () => {
+  it('is updated if they crash twice while they start', () => {
     const pool = drained(app('web', first, crashing));
-    pool.pods = [app('api', third), app('web', fourth, unready)];
-    expect(pool.after(1)).toBe(2);
-    becomes(pool, app('web', fourth));
-    pool.after(1);
-    expect(pool.started).toEqual([first, second, fourth]);
-    land(pool, app('web', first)).after(0);
-    expect(pool.after(1)).toBe(5);
+    expect([pool.after(4), isOrdered(pool), pool.state()]).toEqual([2, false, 'away 2']);
+    becomes(pool, app('web', first));
+    expect([pool.after(0), pool.after(1), isOrdered(pool)]).toEqual([2, 4, true]);
   });
 
   it.each([
@@ -249,27 +215,17 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     expect([pool.after(60), isOrdered(pool), pool.node(second).spec?.unschedulable ?? false]).toEqual([2, false, false]);
   });
 
-  it('a witness that keeps missing the updated nodes lets the rollout go on one node at a time', () => {
-    const pool = drained(app('web', first, crashing));
-    pool.pods = [app('web', second)];
-    pool.after(1);
-    land(pool, app('web', third)).after(0);
-    expect([pool.after(1), isOrdered(pool), pool.after(10)]).toEqual([3, true, 3]);
-    pool.update(second);
-    expect(pool.started.at(-1)).toBe(third);
-  });
-
-  it('is repeated twice at most, until a person decides', () => {
-    const pool = drained(app('web', first, crashing));
-    for (let round = 0; round < 6; round += 1) {
+  it('is tried three times at most on a canary that dies each time', () => {
+    const pool = drained(app('web', first, pulling));
+    for (let round = 0; round < 5; round += 1) {
       pool.pods = [app('web', second)];
-      pool.after(2);
-      if (pool.pods.length === 0) land(pool, app('web', first, crashing)).after(1);
+      pool.change(first, notReady).after(0);
+      pool.after(6);
+      pool.change(first, { status: { conditions: [ready] } }).after(0);
     }
-    expect([pool.started.length, pool.said()]).toEqual([4, expect.stringContaining('apps/web has failed again each time')]);
-    pool.policy = { ...pool.policy, mayChange: ['apps/web'] };
-    pool.after(1);
-    expect(pool.after(6)).toBeGreaterThan(4);
+    expect([pool.started.length, pool.said()]).toEqual([4, expect.stringContaining('has failed each of 3 times')]);
+    pool.setAside(first, { as: 'accepted' });
+    expect([pool.after(0), pool.after(60)]).toEqual([5, 5]);
   });
 
   it('keeps the canary from the autoscaler until it has been tried', () => {
@@ -290,15 +246,19 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
 
 it('a conductor stores its witnesses where the first conductors leave them alone', () => {
   const pool = afterFirst('conductor', [app('web', first)]);
-  land(pool, app('web', first, crashing)).after(0);
+  land(pool, app('web', first, crashing)).minute += 5;
+  pool.after(0);
   const { progress, moreProgress } = JSON.parse(pool.record()) as { progress: string; moreProgress: object };
-  expect([/wasReady|"ill"/.test(progress), moreProgress]).toEqual([false, expect.objectContaining({ ill: { [first]: '' } })]);
+  expect([/wasReady|"ill"|failedWorkloads/.test(progress), moreProgress]).toEqual([
+    false,
+    expect.objectContaining({ ill: { [first]: '' } }),
+  ]);
 });
 
 it('an InPlacePool that is created again knows the witnesses of an ill node', () => {
   const pool = afterFirst('InPlacePool', [app('web', first)]);
-  land(pool, app('web', first, crashing)).after(0);
+  land(pool, app('web', first, crashing)).after(5);
   expect(pool.setRecord(undefined).after(10)).toBe(1);
   becomes(pool, app('web', first));
-  expect(pool.after(1)).toBe(2);
+  expect([pool.after(0), pool.after(1)]).toEqual([1, 2]);
 });

@@ -1,0 +1,123 @@
+// What follows while a workload stands against the version: only a fix starts a node, and after ten minutes a person is called.
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { listed, own } from '../../objects/helpers.js';
+import { minute, timestamp } from '../../objects/time.js';
+import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
+import type { RolloutNode } from '../node.js';
+import { calmMilliseconds, isFailing, isPodOf } from '../observe/failed-workloads.js';
+import { isRecent } from '../observe/illness.js';
+import type { Observation } from '../observe/observe.js';
+import { belongsToNode } from '../observe/witnesses.js';
+import { titleOf } from '../observe/workload-names.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { Call } from './calls/types.js';
+
+const alarmMilliseconds = 10 * minute;
+/** A message names this many nodes and pods. */
+const mostNames = 5;
+
+// The exported types list only the codes that they began with.
+const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
+
+/** The gate. A workload whose pods still fail says the most. */
+export function standingVerdict(seen: Observation): BlockerOfPolicy | undefined {
+  const { standing, findings } = seen;
+  const workload = standing.find((each) => findings.some(({ pod }) => isPodOf(each, pod))) ?? standing[0];
+  return workload && verdictBlockerOf(seen, workload);
+}
+
+/** Says what was seen. The version is only one of two suspects, so the application's repair comes first. */
+function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerOfPolicy {
+  const { name, nodes, seenAt, wellSince } = workload;
+  const found = seen.findings.find((each) => isPodOf(workload, each.pod) && isFailing(each));
+  const node = found?.node.name ?? nodes[0];
+  const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
+  const cause = found?.cause ?? `${titleOf(workload)} failed at ${seenAt} (${workload.seen}), and ${since}`;
+  const repair =
+    workload.hasNewTarget === true
+      ? `the other nodes wait until ${name} runs on one with the pool's new target`
+      : `repair the application if ${name} is at fault, or else give the pool a fixed version`;
+  const intro = [repair, ...nextSteps(seen, workload), 'to accept the version all the same,'].join('; ');
+  const isCanary = seen.progress.canaries.includes(node ?? '');
+  const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
+  const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
+  const until = wellSince && timestamp(Date.parse(wellSince) + calmMilliseconds);
+  return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, { ...wayOut, until }));
+}
+
+/** How to get the application back onto old nodes, or away from them again. New pods prefer updated nodes, so all need the cordon. */
+function nextSteps({ context, findings, updated, ill, witnesses }: Observation, workload: FailedWorkload): readonly string[] {
+  const pods = findings.flatMap(({ pod }) => (pod !== undefined && isPodOf(workload, pod) && !belongsToNode(pod) ? pod : []));
+  const names = (nodes: readonly RolloutNode[]): string => listed(nodes.map(({ name }) => name).sort(), mostNames);
+  const waiting = context.nodes.filter(({ name, state }) => state === 'waiting' && own(ill, name) !== undefined);
+  const cordoned = [...updated, ...waiting].filter(({ marks }) => marks.cordoned);
+  if (pods.length === 0) return cordoned.length === 0 ? [] : [`to try that, uncordon ${names(cordoned)}`];
+  if (!context.nodes.some(({ name }) => witnesses.isOld(name))) return [];
+  const open = context.nodes.filter(({ name, state, marks }) => state === 'done' && !marks.cordoned && !witnesses.isOld(name));
+  const deletion = `delete its pods there (${listed(pods.map(({ metadata }) => metadata?.name ?? '').sort(), mostNames)})`;
+  return [`to get it back onto old nodes, ${open.length === 0 ? '' : `cordon the updated nodes (${names(open)}) and `}${deletion}`];
+}
+
+/** A workload that has failed for less than five minutes, and now seems to run. */
+export function calmingWorkload({ failedWorkloads }: Observation): BlockerOfPolicy | undefined {
+  const workload = failedWorkloads.find(({ stands, wellSince }) => stands !== true && wellSince !== undefined);
+  if (workload === undefined) return undefined;
+  const until = timestamp(Date.parse(workload.wellSince!) + calmMilliseconds);
+  const cause = `on updated node ${workload.nodes[0]}, ${titleOf(workload)} has only just stopped failing`;
+  return asOfPolicy(blocked('PODS_NOT_STARTING', cause, { help: `the rollout goes on at ${until} if that lasts`, until }));
+}
+
+/**
+ * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
+ * the pool's new target, or the next reboot of a host that has the version.
+ */
+export function takesFix({ context, ill, standing }: Observation, each: RolloutNode): boolean {
+  if (ill !== undefined || standing.length === 0) return own(ill, each.name) !== undefined;
+  const isNextReboot = context.isStanding === true && isRecent(context, each);
+  const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
+    name !== each.name && (state === 'updating' || state === 'failed' || isOfThisRollout === true);
+  return (isNextReboot || standing.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
+}
+
+const dueAt = ({ unattendedSince = '' }: FailedWorkload): number => Date.parse(unattendedSince) + alarmMilliseconds;
+
+/** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
+export const verdictTimes = ({ findings, failedWorkloads, standing, context }: Observation): readonly number[] =>
+  [
+    ...findings.map(({ until = NaN }) => until),
+    ...standing.map(dueAt),
+    // The time of a failure that is under way is added up at each plan.
+    ...failedWorkloads.filter((each) => each.failingSince ?? each.wellSince).map(() => context.time + minute / 4),
+  ].filter((each) => each > context.time && each < Infinity);
+
+/** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
+export function alarmOf(seen: Observation) {
+  const { context, standing, progress } = seen;
+  const overdue = standing.filter((each) => context.time >= dueAt(each));
+  const [first] = overdue;
+  if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
+  const alarm = standingVerdict({ ...seen, standing: overdue })!;
+  const node = alarm.action?.node ?? '';
+  const told = new Set(overdue.flatMap(({ notified = [] }) => notified));
+  const unsent = actionsAt(context.policy.hooks, 'after').filter(({ name, notification }) => notification === true && !told.has(name));
+  const calls = unsent.map((action): Call => {
+    const id = `hook/${action.name}/verdict/${first.name}/${first.unattendedSince}`;
+    const news = { outcome: 'failed', cause: alarm.detail, node, target: context.nodeNamed(node)?.target } as const;
+    const othersAway = progress.running.length;
+    return {
+      id,
+      kind: 'hook',
+      name: action.name,
+      when: 'after',
+      ...news,
+      othersAway,
+      action,
+      timeoutMilliseconds: timeoutOfAction(action),
+    };
+  });
+  const isAnswered = ({ id }: Call): boolean => own(context.answers, id) !== undefined;
+  const notified = [...told, ...calls.filter(isAnswered).map(({ name }) => name)];
+  const noted = (each: FailedWorkload): FailedWorkload => (overdue.includes(each) && notified.length > 0 ? { ...each, notified } : each);
+  return { alarm, calls: calls.filter((call) => !isAnswered(call)), failedWorkloads: progress.failedWorkloads?.map(noted) };
+}

@@ -1,0 +1,55 @@
+import { amount, flag, list, moment, object, scalar, text } from '@gardener-inplace/node-state/internal';
+
+/**
+ * A workload that was well before, has failed on updated nodes, and has not run on one since. After five minutes of that it stands against
+ * the version: that is the verdict of docs/health.md. Times are RFC 3339.
+ */
+export interface FailedWorkload {
+  /** As people name it, such as `Deployment` and `apps/shop`. */
+  readonly kind: string;
+  readonly name: string;
+  /** The other name that `mayChange` takes: that of its ReplicaSet, or of the pod of a StatefulSet. */
+  readonly lastingName: string;
+  /** A hash of the template that failed. */
+  readonly witness: string;
+  /** `fails`: it crashed or did not start. `unready`: it ran. */
+  readonly trouble: 'fails' | 'unready';
+  /** Where it failed. These nodes need not exist any more. */
+  readonly nodes: readonly string[];
+  /** What was seen first, and when. */
+  readonly seen: string;
+  readonly seenAt: string;
+  /** Until it stands: since when it fails now, and for how many milliseconds it failed before that. */
+  readonly failingSince?: string | undefined;
+  readonly failedFor?: number | undefined;
+  /** Since when it runs on an updated node, and fails on none. */
+  readonly wellSince?: string | undefined;
+  readonly stands?: boolean | undefined;
+  /** The pool has a target on which it has not failed. */
+  readonly hasNewTarget?: boolean | undefined;
+  /** Since when it has stood without a fix being under way. */
+  readonly unattendedSince?: string | undefined;
+  /** The notifications that have been sent since then. */
+  readonly notified?: readonly string[] | undefined;
+}
+
+export const failedWorkloadShape = object(
+  {
+    kind: text,
+    name: text,
+    lastingName: text,
+    witness: text,
+    trouble: scalar('fails or unready', (value) => value === 'fails' || value === 'unready'),
+    nodes: list(text),
+    seen: text,
+    seenAt: moment,
+    failingSince: moment,
+    failedFor: amount,
+    wellSince: moment,
+    stands: flag,
+    hasNewTarget: flag,
+    unattendedSince: scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value))),
+    notified: list(text),
+  },
+  ['kind', 'name', 'lastingName', 'witness', 'trouble', 'nodes', 'seen', 'seenAt'],
+);
