@@ -35,7 +35,15 @@ describe('the controller and one automatic pool', () => {
     const before = [world.machines(), world.nodes()].map((objects) => objects.map(({ metadata }) => metadata?.uid));
     await world.useClass('metal-v2');
     await world.until(isDone);
-    await world.until(() => world.sets().length === 1 && world.sets()[0]?.spec.replicas === 3);
+    await world.until(
+      () =>
+        String(
+          world
+            .sets()
+            .map(({ spec }) => spec.replicas ?? 0)
+            .sort(),
+        ) === '0,3',
+    );
     expect([world.machines(), world.nodes()].map((objects) => objects.map(({ metadata }) => metadata?.uid))).toEqual(before);
   });
 

@@ -134,7 +134,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
         if (isPostponed) return turnMilliseconds;
         if (applied.length > 0 || isRefused) return 0;
         const delay = Math.min(...pauses.filter((pause) => pause > 0), requeueAfter(pool, now.toISOString()) ?? Infinity);
-        if (delay < Infinity) return delay;
+        if (delay < Infinity) return Math.min(delay, pass.reportAgain ?? Infinity);
         active.delete(key);
         return pass.reportAgain;
       },

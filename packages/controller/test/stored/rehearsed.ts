@@ -39,6 +39,8 @@ export function rehearseFrom(state: StoredState, scenario: Scenario): Ending {
     idle = decided || lived ? 0 : idle + 1;
     if (time - Date.parse(state.now) > 86_400_000) throw new Error('the rollout finds no end within a day');
   }
+  // An empty old set stays for up to ten minutes.
+  decide(world, scenario, new Date(time + 10 * 60_000).toISOString());
   return { snapshot: world.snapshot(), updatedTwice };
 }
 

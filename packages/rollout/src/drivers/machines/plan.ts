@@ -25,7 +25,7 @@ import { planMoves } from './steps/move.js';
 import { planOrphanedNodes } from './steps/orphaned-nodes.js';
 import { planRollbacks } from './steps/rollback.js';
 import { planSelection } from './steps/select.js';
-import { planSets, planSizes } from './steps/sets.js';
+import { oldSetKeptUntil, planSets, planSizes } from './steps/sets.js';
 import { planStatus } from './steps/status.js';
 import { planAdoption, planUnfreezing } from './steps/take-over.js';
 import { viewPool } from './view.js';
@@ -114,8 +114,8 @@ export function planNodeDrain(snapshot: SnapshotInput, policy: PoolPolicy, time:
 }
 
 /**
- * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry or a deadline is running. Undefined if
- * only a change can make a difference.
+ * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry, a deadline is running or an old set is
+ * due for deletion. Undefined if only a change can make a difference.
  *
  * @returns milliseconds from `time`
  * @example const wait = requeueAfter(snapshot, now); if (wait !== undefined) setTimeout(reconcile, wait);
@@ -128,5 +128,7 @@ export function requeueAfter(found: SnapshotInput, time: string | Date): number 
       phase !== 'Idle' || machinePhase === 'InPlaceUpdateSuccessful' || machinePhase === 'Failed' || (node !== undefined && !isReady),
   );
   const isIncomplete = deployments.some(({ replicas, members: own }) => own.length !== replicas);
-  return requeueDelay(snapshot, isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined, now);
+  const delay = requeueDelay(snapshot, isMoving || isIncomplete || (record?.progress ?? record?.stall) !== undefined, now);
+  const removals = deployments.map((deployment) => oldSetKeptUntil(deployment, now) - Date.parse(now)).filter((wait) => wait > 0);
+  return removals.length === 0 ? delay : Math.min(delay ?? Infinity, ...removals);
 }

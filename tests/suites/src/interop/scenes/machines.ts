@@ -86,10 +86,15 @@ export async function* deletePoolAfterTakeOver(stage: Stage): AsyncIterable<Chec
   yield changed;
   yield { title: 'our controller takes over while a node is being updated', problems: unless(isReached, 'no node became ready') };
   yield await restCheck('it finishes the rollout', clusters, [automatic], limitSeconds);
-  yield await eventually('the old set, which had the finalizer, is gone', async () => {
-    const { sets } = await objectsOf(clusters, automatic);
-    return { problems: unless(sets.length === 1, `the pool has ${sets.length} sets`) };
-  });
+  // An empty set stays for ten minutes after the change, for Gardener's wait.
+  yield await eventually(
+    'the old set, which had the finalizer, is gone',
+    async () => {
+      const { sets } = await objectsOf(clusters, automatic);
+      return { problems: unless(sets.length === 1, `the pool has ${sets.length} sets`) };
+    },
+    630,
+  );
 
   const others = (await objectsOf(clusters, automatic)).machines.map(({ metadata }) => metadata?.uid).join();
   await changeShoot(stage, withoutPool(manual));

@@ -1,5 +1,6 @@
 import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
+import { minute } from '../../../objects/time.js';
 import type { Decision } from '../../../objects/write.js';
 import { isEmpty, numberOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
@@ -21,7 +22,7 @@ export function planSets({ view, now }: StepContext): readonly Decision[] {
     ...(isNameTaken(deployment, view.snapshot.machineSets) ? [] : start(deployment, note)),
     ...regrow(deployment, note),
     ...(checksum === undefined ? [] : annotateCurrentSet(deployment, note)),
-    ...removeEmpty(deployment),
+    ...removeEmpty(deployment, now),
   ]);
 }
 
@@ -120,16 +121,30 @@ const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly De
       ];
 
 /**
+ * Until when, in milliseconds, a deployment keeps an old set although its `revisionHistoryLimit` is 0. After a change of the class,
+ * Gardener waits up to five minutes for a moment at which the update is over and the deployment has more than one set.
+ *
+ * @source gardener v1.155, genericactuator/actuator_reconcile.go (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
+ */
+export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now: string): number {
+  if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0) return 0;
+  // A template that has just returned still has the time of its last turn.
+  const since = isGrowthOff(newSet) ? now : (wantedOf(newSet)?.since ?? newSet.metadata?.creationTimestamp);
+  return (Date.parse(since ?? '') || 0) + 10 * minute;
+}
+
+/**
  * Deletes empty old sets beyond `revisionHistoryLimit`; without a limit all are kept. A set also stays while a node is being updated to its
  * template, because the machine may yet move there.
  */
-function removeEmpty(deployment: DeploymentView): readonly Decision[] {
+function removeEmpty(deployment: DeploymentView, now: string): readonly Decision[] {
   const { object, oldSets, members, newSet } = deployment;
   const { revisionHistoryLimit } = object.spec;
   if (revisionHistoryLimit === undefined || newSet === undefined) return [];
   const claimed = new Set(members.map(({ state }) => state?.marks.claim?.target));
   const empty = oldSets.filter((set) => isEmpty(deployment, set) && !claimed.has(hashOfSet(set)));
-  return empty.slice(0, Math.max(0, empty.length - revisionHistoryLimit)).map((set) => ({
+  const kept = Date.parse(now) < oldSetKeptUntil(deployment, now) ? 1 : revisionHistoryLimit;
+  return empty.slice(0, Math.max(0, empty.length - kept)).map((set) => ({
     kind: 'delete-set' as const,
     subject: `MachineSet/${nameOf(set)}`,
     why: 'it is empty and exceeds revisionHistoryLimit',
