@@ -55,7 +55,7 @@ const relevantPart = ({ metadata, spec, status }: Node): string =>
     gardenersMarks(metadata?.labels),
     gardenersMarks(metadata?.annotations),
     spec?.unschedulable,
-    status?.conditions?.find(({ type }) => type === 'InPlaceUpdate'),
+    status?.conditions?.filter(({ type }) => type === 'InPlaceUpdate') ?? [],
   ]);
 
 const gardenersMarks = (marks: Readonly<Record<string, string>> = {}): readonly unknown[] =>

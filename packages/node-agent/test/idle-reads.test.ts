@@ -44,3 +44,22 @@ it.each<[string, { node?: Node | undefined; secret?: Secret | undefined; isBusy?
   // Within a reconciliation, every further read is live.
   expect(await readBoth()).toBe(2);
 });
+
+it('reads live when a second condition is appended', async () => {
+  const failure = { type: 'InPlaceUpdate', status: 'True', reason: 'UpdateFailed' } as const;
+  const failed: Node = { ...plainNode, status: { conditions: [failure] } };
+  const retried: Node = { ...plainNode, status: { conditions: [failure, { ...failure, reason: 'ReadyForUpdate' }] } };
+  const live = [failed, retried];
+  const { api, begin } = withIdleReads({
+    ...createMemoryNode({ node: plainNode }).ports.api,
+    getNode: async () => live.shift(),
+    getSecret: async () => secret('1'),
+    watchedNode: () => retried,
+    watchedSecret: () => secret('1'),
+  });
+  await api.getNode();
+  await api.getSecret('pool');
+  begin(true);
+  await api.getNode();
+  expect(live).toEqual([]);
+});

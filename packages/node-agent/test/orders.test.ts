@@ -70,3 +70,30 @@ describe('an order for a config', () => {
     expect(readiness(memory.node()!).attempt?.started).not.toBe(earlier.started);
   });
 });
+
+describe("a retry by Gardener's manual, under machine-controller-manager", () => {
+  const append = (node: Node | undefined): Node => ({
+    ...node,
+    status: { conditions: [...(node?.status?.conditions ?? []), ...condition('ReadyForUpdate').status.conditions] as never },
+  });
+
+  it('runs the update once for each appended condition, and reports its success', async () => {
+    let isRepaired = false;
+    const memory = await settledNode(config(), { command: (_, node) => (isRepaired ? reboots(node) : { exitCode: 1, output: 'no' }) });
+    memory.setSecret(secretOf(config({ os: '1.1.0' })));
+    makeReady(memory);
+    memory.setNode(patched(noClaim));
+    const run = async () => {
+      await runUntilIdle(memory);
+      await runUntilIdle(memory);
+      return [memory.commands.length, labelsOf(memory)[marks.updateResult]];
+    };
+    expect(await run()).toEqual([1, 'failed']);
+    memory.setNode(patched(condition('UpdateFailed')));
+    memory.setNode(append);
+    expect(await run()).toEqual([2, 'failed']);
+    isRepaired = true;
+    memory.setNode(append);
+    expect(await run()).toEqual([3, 'successful']);
+  });
+});

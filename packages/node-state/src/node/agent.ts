@@ -2,7 +2,7 @@ import { type Input, marks, type Node, requireOptions } from '@gardener-inplace/
 import { readableMetadata } from '../objects/read.js';
 import { type Attempt, formatAttempt } from './attempt.js';
 import { decodeNode, isReadyMarkCurrent } from './decode.js';
-import { labelsOf, type Result } from './marks.js';
+import { countRetryRequests, hasRetryRequest, labelsOf, type Result } from './marks.js';
 
 /** What an agent needs to know about its node. */
 export interface Readiness {
@@ -33,11 +33,17 @@ export function readiness(node: Node): Readiness {
     ready: isReadyMarkCurrent(found),
     vocabulary: isGep ? 'gep' : 'shipped',
     target: found.claim?.target,
-    claim: found.ready ? (found.readyFor ?? 'unclaimed') : undefined,
+    claim: found.ready ? (found.readyFor ?? unclaimedOrder(node)) : undefined,
     result,
     attempt: found.attempt,
   };
 }
+
+/** Each retry request is a new order. The failure and earlier requests may stay on the node, so nothing else tells them apart. */
+const unclaimedOrder = (node: Node): string => (hasRetryRequest(node) ? `unclaimed retry ${countRetryRequests(node)}` : 'unclaimed');
+
+/** Whether `Readiness.claim` comes from an orchestrator that writes no claims, such as machine-controller-manager or gardenlet. */
+export const isUnclaimed = (claim: string): boolean => /^unclaimed( retry \d+)?$/.test(claim);
 
 /** Merge patch that records the beginning (or a new boot) of a run. Conflicts if the node changed since it was read. */
 export const attemptPatch = (node: Input<Node>, attempt: Attempt): object => ({

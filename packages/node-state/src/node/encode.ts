@@ -139,13 +139,15 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
     else draft.condition = conditionAt('ReadyForUpdate', now);
   },
-  'close gate': (draft, found, { now }) => {
+  'close gate': (draft, found, { now }, node) => {
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
+    // A request to retry answers the failure, so it stays until the node starts over.
+    if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
-    if (found.reason === 'ReadyForUpdate') draft.condition = verdict(draft, found, now);
+    if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node)) draft.condition = verdict(draft, found, now);
   },
   'start over': (draft, found, { now, keepsSelection = false }, node) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;

@@ -1,5 +1,5 @@
 import { type Condition, marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, findCondition, isMoment, own } from '@gardener-inplace/api/helpers';
+import { annotationsOf, isMoment, own } from '@gardener-inplace/api/helpers';
 import { type Attempt, parseAttempt } from './attempt.js';
 
 /** How an update ended, as the agent's label on the node reports it. */
@@ -50,17 +50,35 @@ const momentOf = (text: unknown): string | undefined => (typeof text === 'string
 /** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
-/** The node's `InPlaceUpdate` condition. */
-export const inPlaceCondition = (node: Node): Condition | undefined => findCondition(node, marks.inPlaceCondition);
+const inPlaceConditions = ({ status }: Node): readonly Condition[] =>
+  status?.conditions?.filter(({ type }) => type === marks.inPlaceCondition) ?? [];
+
+const isReadyCondition = ({ reason }: Condition): boolean => reason === 'ReadyForUpdate';
 
 /**
- * Whether a person has retried the update as Gardener's manual says, by appending a second condition with this message.
+ * The node's `InPlaceUpdate` condition. Gardener's manual retries a failed update by appending another one with the reason
+ * `ReadyForUpdate`, which then counts in place of the failure. gardenlet updates only the first of them, so the request may outlive its
+ * update. It must not start the next one without a drain.
  *
  * @source gardener v1.155, docs/usage/shoot-operations/shoot_updates.md
  */
-export const hasRetryRequest = ({ status }: Node): boolean =>
-  status?.conditions?.some(({ type, message }) => type === marks.inPlaceCondition && message === 'Retrying failed in-place update') ===
-  true;
+export function inPlaceCondition(node: Node): Condition | undefined {
+  const conditions = inPlaceConditions(node);
+  if (conditions.length < 2) return conditions[0];
+  const reported = conditions.find((each) => !isReadyCondition(each)) ?? conditions[0];
+  const isStillFailed = reported?.reason === 'UpdateFailed' && !readResults(labelsOf(node)).includes('successful');
+  return isStillFailed ? (conditions.findLast(isReadyCondition) ?? reported) : reported;
+}
+
+/** How many conditions a person has appended to retry the update. If the node had none before, only the manual's message tells. */
+export function countRetryRequests(node: Node): number {
+  const conditions = inPlaceConditions(node);
+  if (conditions.length === 1) return conditions[0]?.message === 'Retrying failed in-place update' ? 1 : 0;
+  return Math.min(conditions.filter(isReadyCondition).length, Math.max(0, conditions.length - 1));
+}
+
+/** Whether a person has retried the update as Gardener's manual says. */
+export const hasRetryRequest = (node: Node): boolean => countRetryRequests(node) > 0;
 
 /** Reads every mark in either vocabulary. */
 export function readMarks(node: Node): NodeMarks {

@@ -1,6 +1,6 @@
 // The protocol for orders, in both modes of the node agent: may it start, record the attempt, deliver the result, show staging.
 import { marks, type Node } from '@gardener-inplace/api';
-import { attemptPatch, resultPatch } from '../node/agent.js';
+import { attemptPatch, isUnclaimed, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
 import { readiness, readMarks, stagingOf } from '../public/nodes.js';
 
@@ -34,8 +34,7 @@ export const recordPatch = (node: Node, { claim, attempt }: Order): object | und
 /** False once the node was given back or claimed anew. A missed deadline withdraws nothing, because a late success still counts. */
 export function isStanding(node: Node, order: Order): boolean {
   const { claim, ready, results, reason } = readMarks(node);
-  // machine-controller-manager and gardenlet write no claims.
-  if (order.claim === 'unclaimed') return ready || results.length > 0 || reason === 'UpdateFailed';
+  if (isUnclaimed(order.claim)) return ready || results.length > 0 || reason === 'UpdateFailed';
   const now = readiness(node);
   return (claim !== undefined && `${claim.target}@${claim.since}` === order.claim) || (now.ready && now.claim === order.claim);
 }

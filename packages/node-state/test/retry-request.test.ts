@@ -1,0 +1,50 @@
+import { type Condition, marks, type Node } from '@gardener-inplace/api';
+import { describe, expect, it } from '@jest/globals';
+import { readiness } from '../src/agent.js';
+import { decodeNode, type Effect } from '../src/index.js';
+import { encodeEffects } from '../src/marks.js';
+import { patched } from './api-server.js';
+
+const now = '2026-11-30T12:00:00Z';
+const earlier = '2026-11-30T11:00:00Z';
+const request: Condition = { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' };
+const reported = (reason: string): Condition => ({ ...request, reason, lastTransitionTime: earlier });
+const failure = reported('UpdateFailed');
+const claim = { [marks.target]: 'h2', [marks.selectedSince]: earlier };
+
+const node = (conditions: readonly Condition[], result?: string, annotations = {}): Node => ({
+  metadata: {
+    name: 'n1',
+    labels: { [marks.candidate]: 'true', [marks.selected]: 'true', ...(result && { [marks.updateResult]: result }) },
+    annotations,
+  },
+  spec: { unschedulable: true },
+  status: { conditions },
+});
+
+describe('a ReadyForUpdate condition that a person has appended', () => {
+  it.each<[string, Node, boolean, string]>([
+    ['answers a failure', node([failure, request], 'failed'), true, 'Failed'],
+    ['answers a failure whose label is gone', node([failure, request]), true, 'Ready'],
+    ['counts in any position', node([request, failure]), true, 'Ready'],
+    ['is used up by a success', node([failure, request], 'successful'), false, 'Succeeded'],
+    ['does not start the next update', node([reported('UpdateSuccessful'), request]), false, 'Selected'],
+    ['does not cut a drain short', node([request, reported('SelectedForUpdate')]), false, 'Draining'],
+    ['waits for a new drain if our controller has claimed the node', node([failure, request], 'failed', claim), false, 'Failed'],
+  ])('%s', (_, given, ready, phase) => {
+    expect([readiness(given).ready, decodeNode(given).phase]).toEqual([ready, phase]);
+  });
+
+  it.each<[string, string, readonly Effect[], readonly string[]]>([
+    ['stays when the failure is acknowledged', 'failed', ['close gate'], ['UpdateFailed', 'ReadyForUpdate']],
+    ['goes when the node starts over', 'failed', ['remove result', 'start over'], ['CandidateForUpdate']],
+    ['goes when a success is acknowledged', 'successful', ['close gate'], ['UpdateSuccessful']],
+  ])('%s', (_, result, effects, reasons) => {
+    const given = node([failure, request], result, claim);
+    const patch = encodeEffects(given, effects, { vocabulary: 'shipped', now, owner: 'gardener-inplace' });
+    const after = patch === undefined ? given : patched(given, patch);
+    expect(after.status?.conditions?.map(({ reason }) => reason)).toEqual(reasons);
+    // A merge by type would change only the first of the two.
+    expect(JSON.stringify(patch ?? '').includes('"$patch":"delete"')).toBe(reasons.length === 1);
+  });
+});
