@@ -61,7 +61,7 @@ function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
   if (call.positionals.length > 0) throw usage('node names cannot be combined with --all', 'use one or the other');
   if (loaded.pools.some(isUnclear) && call.flags.pool === undefined)
     throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use kubectl inplace roll');
-  const candidates = membersOf(loaded).filter(({ phase, isAuto }) => phase === 'Candidate' && isAuto !== true);
+  const candidates = membersOf(loaded).filter(({ phase, marks, isAuto }) => phase === 'Candidate' && marks.candidate && isAuto !== true);
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
   for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
   return candidates.filter((member) => !held.includes(member));

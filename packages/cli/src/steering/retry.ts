@@ -36,7 +36,7 @@ export function retryPatch({ name, pool, node, phase, marks, isAuto, target }: P
 }
 
 /** In a self-hosted Shoot, gardenlet updates the control plane nodes that have no Machine. It uses neither candidates nor claims. */
-function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): boolean {
+export function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): boolean {
   const has = (label: string): boolean => metadata?.labels?.[label] !== undefined;
   return has(keys.pool) && has(keys.controlPlane) && !has(keys.nodeMachineName) && !candidate && claim === undefined;
 }

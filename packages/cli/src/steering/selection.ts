@@ -3,6 +3,7 @@ import { encodeEffects, type NodePatch } from '@gardener-inplace/node-state/mark
 import { holdOf } from '@gardener-inplace/rollout';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
+import { isGardenlets } from './retry.js';
 
 /**
  * The patch that selects a node. Undefined if it is already selected or being updated.
@@ -11,7 +12,7 @@ import { Problem } from '../problem/problem.js';
  * @throws Problem if the node cannot be selected.
  */
 export function selectionPatch(
-  { name, pool, node, phase, isAuto, isUpdated }: PoolMember,
+  { name, pool, node, phase, isAuto, isUpdated, marks: found }: PoolMember,
   now: string,
   isContested: boolean,
 ): NodePatch | undefined {
@@ -20,7 +21,8 @@ export function selectionPatch(
   if (isAuto) throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
   if (phase === 'Failed')
     throw refusal('FAILED', 'its update failed', `see kubectl inplace explain ${name}, then kubectl inplace retry ${name}`);
-  if (phase === 'Idle') {
+  const isLeftToGardenlet = (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, found);
+  if (phase === 'Idle' || isLeftToGardenlet) {
     if (isUpdated === false)
       throw refusal('NO_CANDIDATE', 'the node is not a candidate yet', 'try again in a moment; see kubectl inplace status');
     throw refusal(

@@ -1,6 +1,6 @@
 // What a node shows of the other programs that update it: a provider's machine controller, gardenlet and a conductor.
 import { marks, type Node } from '@gardener-inplace/api';
-import type { NodeMarks } from '@gardener-inplace/node-state';
+import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import { conductorPrefix, drainNoteOf, isOrderOfOthers, isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
 
 /** When the node was marked ready for its agent. Undefined if that is unknown. */
@@ -28,6 +28,15 @@ export const isDrainedByMachineController = (found: NodeMarks): boolean =>
  */
 export const isUpdatedByGardenlet = ({ metadata }: Node): boolean =>
   metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined || metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
+
+/**
+ * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or the drain has begun. Meanwhile the node
+ * has no labels, and its condition is still that of the last update.
+ */
+export function phaseUnderGardenlet(node: Node): Phase | undefined {
+  if (!isUpdatedByGardenlet(node)) return undefined;
+  return node.metadata?.annotations?.[marks.gardenletDrainStart] === undefined ? 'Candidate' : 'Draining';
+}
 
 /** Since when a conductor has been draining the node. It writes no claim, because the pool's controller would take that for its own. */
 export function conductedSince(node: Node): string | undefined {

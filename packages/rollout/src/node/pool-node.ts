@@ -2,7 +2,7 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { isReady, nameOf, zoneOf } from '../objects/helpers.js';
-import { conductedSince } from './other-programs.js';
+import { conductedSince, phaseUnderGardenlet } from './other-programs.js';
 import { lastUpdateTimes } from './history.js';
 import { startingTaint } from './taints.js';
 
@@ -33,7 +33,7 @@ export interface PoolNode {
 
 export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
   const { phase: labelled, marks: found } = decodeNode(node);
-  const phase = holdsSlot(labelled) ? labelled : (phaseByCondition(found) ?? (conductedSince(node) === undefined ? labelled : 'Draining'));
+  const phase = holdsSlot(labelled) ? labelled : (phaseByOthers(node, found) ?? labelled);
   const away = awayReason(node, phase, found);
   const updatedAt = phase === 'Idle' ? lastSuccess(found) : undefined;
   return {
@@ -50,6 +50,14 @@ export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
     updatedAt,
     hasStraySelection: phase === 'Idle' && found.selected,
   };
+}
+
+/** The phase of an update that the labels do not show. */
+function phaseByOthers(node: Node, found: NodeMarks): Phase | undefined {
+  const ofGardenlet = found.candidate ? undefined : phaseUnderGardenlet(node);
+  const isDrainedAgain = ofGardenlet === 'Draining' && found.reason === 'UpdateFailed' && found.results.length === 0;
+  if (isDrainedAgain) return 'Draining';
+  return phaseByCondition(found) ?? (conductedSince(node) === undefined ? ofGardenlet : 'Draining');
 }
 
 /** Removing the labels does not stop an update: the machine controller and the agent go by the condition (`inPlaceUpdate`, machine_util.go). */
