@@ -1,6 +1,6 @@
 import type { Shoot } from '@gardener-inplace/api';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
-import { type PoolImpact, reviewShoot, type ShootImpact, type Trigger } from '@gardener-inplace/worker-pool';
+import { reviewShoot, type Trigger } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { required } from '../command-line/required.js';
 import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
@@ -11,6 +11,7 @@ import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { forEachShoot, isInNamespace, readShootFiles, severalShoots, type ShootAnswer, shootBlocks } from '../shoots/each-shoot.js';
+import { changeOf, lostFeatureBlocks, type PoolChange, type ShootChange } from '../shoots/lost-features.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import { assumedVersions, chooseShoot, earlierShoot, titleOf, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 import { identityOf, nameOf } from '../validation/identity.js';
@@ -35,7 +36,7 @@ export async function execute(call: Call): Promise<number> {
   const shoots = severalShoots(call, objects, name, (manifest) => areFolders && isAdded(manifest));
   const only = shoots === undefined ? chooseShoot(call, objects, name) : undefined;
   const profiles = earlier && (await readProfiles(call, objects));
-  function impactOf(noting: Call, manifest: FileObject): ShootImpact | Promise<ShootImpact> {
+  function impactOf(noting: Call, manifest: FileObject): ShootChange | Promise<ShootChange> {
     if (earlier === undefined) return fromServer(noting, manifest, options);
     const isNew = only === undefined && isAdded(manifest);
     return fromFiles(noting, isNew ? undefined : earlierShoot(noting, earlier, manifest), manifest, profiles!, options);
@@ -55,11 +56,11 @@ function maySame({ value: one }: FileObject, { value: other }: FileObject): bool
   return a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '');
 }
 
-const isUntouched = ({ allowed, pools }: ShootImpact): boolean =>
+const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
   allowed && pools.every((pool) => pool.fate === 'untouched' && reasonOf(pool, brief) === '');
 
-function printAll(call: Call, answers: readonly ShootAnswer<ShootImpact>[], removed: readonly string[]): number {
-  const titles = (holds: (impact: ShootImpact | undefined) => boolean): readonly string[] =>
+function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], removed: readonly string[]): number {
+  const titles = (holds: (impact: ShootChange | undefined) => boolean): readonly string[] =>
     answers.filter(({ answer }) => holds(answer)).map(({ title }) => title);
   const [quiet, refused] = [titles((impact) => impact !== undefined && isUntouched(impact)), titles((impact) => impact?.allowed !== true)];
   const drained = titles((impact) => impact?.pools.some(({ drains }) => drains) === true);
@@ -71,6 +72,10 @@ function printAll(call: Call, answers: readonly ShootAnswer<ShootImpact>[], remo
     line(
       'Machines may be deleted in',
       titles((impact) => impact?.pools.some(({ shrinks }) => shrinks !== undefined) === true),
+    ),
+    line(
+      'Declared features are lost in',
+      titles((impact) => impact?.pools.some(({ lostFeatures }) => lostFeatures !== undefined) === true),
     ),
     `Nodes are drained in ${drained.length} of ${answers.length} Shoots${drained.length === 0 ? '.' : `: ${drained.join(', ')}`}`,
   ];
@@ -95,21 +100,22 @@ function fromFiles(
   manifest: FileObject,
   profiles: Profiles,
   options: JudgeShootOptions,
-): ShootImpact {
+): ShootChange {
   const old = stored && typedWithWarning<Shoot>(call, stored, 'Shoot');
   const shoot = typed<Shoot>(manifest, 'Shoot');
   const cloudProfile = profiles.ofShoot(manifest.value);
-  const { impact, unresolved, old: completed } = reviewShoot({ old, shoot, cloudProfile }, options);
+  const review = reviewShoot({ old, shoot, cloudProfile }, options);
+  const { unresolved, old: completed } = review;
   const assumed = assumedVersions(old, versionsIn(completed));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
   if (old === undefined) writeLine(call.stderr, 'note: no old Shoot has this name and namespace, so its creation is checked');
   else if (nameOf(old) !== nameOf(shoot))
     writeLine(call.stderr, `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`);
   if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
-  return impact();
+  return changeOf(review);
 }
 
-async function fromServer(call: Call, file: FileObject, options: JudgeShootOptions): Promise<ShootImpact> {
+async function fromServer(call: Call, file: FileObject, options: JudgeShootOptions): Promise<ShootChange> {
   const manifest = typed<Shoot>(file, 'Shoot');
   const name = manifest.metadata?.name;
   if (!name) throw new Problem('STRUCTURE', { where: file.where('metadata'), detail: 'the Shoot has no name', help: 'set metadata.name' });
@@ -119,10 +125,10 @@ async function fromServer(call: Call, file: FileObject, options: JudgeShootOptio
     writeLine(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
   const review = reviewShoot(answer, { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 });
   // The server's verdict counts; only what --strict asks for is added.
-  return review.impact([...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
+  return changeOf(review, [...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
 }
 
-function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Block[] {
+function blocksOf({ pools, errors }: ShootChange, isWide: boolean): readonly Block[] {
   const concernsAll = errors.length > pools.flatMap(({ blockedBy }) => blockedBy).length;
   const rows = pools.map((pool) => [
     pool.pool,
@@ -139,6 +145,7 @@ function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Blo
   if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return section('The change is not allowed:', reasons);
   return [
     impact,
+    ...lostFeatureBlocks(pools),
     ...section('Machines that no longer fit these settings are deleted, in in-place pools too:', shrinking),
     ...section(
       'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
@@ -149,13 +156,14 @@ function blocksOf({ pools, errors }: ShootImpact, isWide: boolean): readonly Blo
 }
 
 function reasonOf(
-  { triggers, atOnce, error, providerDecides, shrinks, blockedBy }: PoolImpact,
+  { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures }: PoolChange,
   show: (trigger: Trigger) => string,
 ): string {
   if (error !== undefined) return `${error.detail} (${error.code})`;
   const open = [...(shrinks ? ['machines may be deleted'] : []), ...(providerDecides ? ['the provider extension decides'] : [])];
+  const lost = lostFeatures ? ['declared features are lost'] : [];
   const refused = blockedBy.some(({ rule }) => rule.startsWith('V-PROV-')) ? ['the provider extension refuses'] : [];
-  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...open, ...refused].join(', ');
+  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...lost, ...open, ...refused].join(', ');
 }
 
 const brief = ({ item }: Trigger): string => item;
