@@ -106,6 +106,13 @@ export function isReachableFrom({ inPlace }: ImageVersion, current: string): boo
   return reached.ok && reached.value;
 }
 
+/** What keeps an update in place from a version for which `isReachableFrom` is false. */
+export function whyUnreachable({ inPlace }: ImageVersion): string {
+  if (!inPlace?.supported) return 'it does not support in-place updates';
+  if (inPlace.minimum === undefined) return 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate';
+  return `it needs ${inPlace.minimum} or later`;
+}
+
 export interface Image {
   readonly name: string;
   readonly versions: readonly ImageVersion[];

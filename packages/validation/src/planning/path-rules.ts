@@ -1,5 +1,5 @@
 import { compareVersions, isVersionLowerThan, skipsMinor, type CloudProfile } from '@gardener-inplace/api';
-import { isReachableFrom, runsKubelet, type ImageCatalog, type ImageVersion } from '../model/cloud-profile.js';
+import { isReachableFrom, runsKubelet, whyUnreachable, type ImageCatalog } from '../model/cloud-profile.js';
 import type { Expirable } from '../model/versions.js';
 
 /** What a pool runs. */
@@ -125,11 +125,6 @@ export function kubernetesBroken(from: string, to: string, { target, catalog, st
   return broken;
 }
 
-function needsOf({ inPlace }: ImageVersion): string {
-  if (!inPlace?.supported) return 'it does not support in-place updates';
-  return inPlace.minimum === undefined ? 'it has no minVersionForUpdate' : `it needs ${inPlace.minimum} or later`;
-}
-
 /** What is wrong with a step to another image version. */
 export function imageBroken(
   from: PoolVersions['image'],
@@ -148,7 +143,7 @@ export function imageBroken(
   if (!isReachableFrom(offer, from.version))
     broken.push({
       rule: 'V-ADM-03',
-      detail: `image version ${to.version} cannot be reached in place from ${from.version}: ${needsOf(offer)}`,
+      detail: `image version ${to.version} cannot be reached in place from ${from.version}: ${whyUnreachable(offer)}`,
     });
   const stage = stageOf(offer);
   if (stage === 'unavailable') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} is not available yet` });

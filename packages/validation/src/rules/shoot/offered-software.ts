@@ -9,7 +9,7 @@ import {
   type ProfileAdmission,
   type ShootAdmission,
 } from '../../model/admission.js';
-import { isReachableFrom, kubernetesOffersIn, runsKubelet, runtimesOf, runtimeTypesOf } from '../../model/cloud-profile.js';
+import { isReachableFrom, kubernetesOffersIn, runsKubelet, runtimesOf, runtimeTypesOf, whyUnreachable } from '../../model/cloud-profile.js';
 import { memberAt } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { Pool } from '../../model/shoot.js';
@@ -21,7 +21,11 @@ const invalidImage = (pool: Pool, params: Params = {}): Finding =>
   invalid(pool.path.child('machine', 'image'), pool.image?.version ?? '', { ...imageParams(pool), ...params });
 
 const outOfReach = ({ pool, before, offer }: ImageChoice): Finding =>
-  invalidImage(pool, { from: before?.image?.version ?? '', minimum: offer?.inPlace?.minimum ?? 'none' });
+  invalidImage(pool, {
+    from: before?.image?.version ?? '',
+    minimum: offer?.inPlace?.minimum ?? 'none',
+    ...(offer && { why: whyUnreachable(offer) }),
+  });
 
 /** Machines can only be created from an image that the CloudProfile maps to one of the provider's. */
 export const knownImage: Rule<ShootAdmission> = {
@@ -61,7 +65,7 @@ export const imageReachableInPlace: Rule<ShootAdmission> = {
   exceptions: 'Rolled pools; a pool that keeps its image and architecture.',
   source: 'validateMachineImagesConstraints',
   since: '1.113',
-  messages: { 'V-ADM-03': 'version {version} cannot be reached in place from {from} (lowest version to update from: {minimum})' },
+  messages: { 'V-ADM-03': 'version {version} cannot be reached in place from {from}: {why}' },
   check: ({ choices }) => choices.filter((choice) => choice.before && lacksSupport(choice)).map(outOfReach),
 };
 

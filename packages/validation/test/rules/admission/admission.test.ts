@@ -74,6 +74,16 @@ describe('V-ADM-03: an existing pool moves where its version is accepted', () =>
     expect(update(inPlacePool(imageVersion(from)), inPlacePool(imageVersion(to)))).toEqual(expected);
   });
 
+  it.each([
+    ['1.2.0', 'it needs 1.1.0 or later'],
+    ['1.3.0', 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate'],
+    ['1.4.1', 'it does not support in-place updates'],
+  ])('says why %s is out of reach', (version, why) => {
+    const at = (each: string) => shoot({ pools: [inPlacePool(imageVersion(each))] });
+    const errors = admitShoot({ operation: 'update', old: at('1.0.0'), shoot: at(version), cloudProfile: profile }, { now });
+    expect(errors.map(({ detail }) => detail)).toEqual([`version ${version} cannot be reached in place from 1.0.0: ${why}`]);
+  });
+
   it('lets rolled pools go anywhere', () => {
     expect(update(pool(imageVersion('1.0.0')), pool(imageVersion('1.2.0')))).toEqual([]);
   });
