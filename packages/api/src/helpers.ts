@@ -6,4 +6,12 @@ export { fnv32a } from './helpers/hash.js';
 export { isMoment } from './input/time.js';
 export { editDistance } from './input/near-misses.js';
 export { durationText, readDuration } from './values/typed-duration.js';
-export { mayBeCode, replaceVariables, scriptIndex, unreplacedVariables, versionsText } from './helpers/variables.js';
+export {
+  isSafeInCode,
+  mayBeCode,
+  replaceVariables,
+  scriptIndex,
+  unreplacedVariables,
+  versionsText,
+  withOlderNames,
+} from './helpers/variables.js';

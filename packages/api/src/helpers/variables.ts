@@ -4,8 +4,17 @@ import { isRecord } from '../values/record.js';
 const ofPools = ['NODE_NAME', 'POOL', 'TARGET', 'KUBERNETES_VERSION'];
 const ofCalls = [...ofPools, 'WHEN', 'OUTCOME', 'OTHERS_AWAY', 'TEXT'];
 
-/** `NODE` and the prefix `INPLACE_` are the first names. */
-const nameOf = (written: string): string => written.replace(/^INPLACE_/, '').replace(/^NODE$/, 'NODE_NAME');
+/** The first release had this prefix in the environment, and `NODE` for `NODE_NAME`. */
+const olderPrefix = 'INPLACE_';
+
+const nameOf = (written: string): string =>
+  written.slice(written.startsWith(olderPrefix) ? olderPrefix.length : 0).replace(/^NODE$/, 'NODE_NAME');
+
+/** The environment of a command: the variables, and the same under their older names. */
+export function withOlderNames(values: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const older = Object.entries({ NODE: values['NODE_NAME'] ?? '', ...values }).map(([name, value]) => [olderPrefix + name, value] as const);
+  return { ...values, ...Object.fromEntries(older) };
+}
 
 /** Gets the variable's name, and the name as it was written. Undefined leaves the placeholder as it is. */
 type Values = (name: string, written: string) => string | undefined;
@@ -48,6 +57,9 @@ export function scriptIndex(command: readonly string[]): number {
 /** Whether a program may run a word as code although it is no known script: ssh and watch join their arguments for a shell. */
 export const mayBeCode = (command: readonly string[], at: number): boolean =>
   /\s|^--command=/.test(command[at]!) || command.slice(0, at).some((word) => /^(\S*\/)?(ssh|watch)$/.test(word));
+
+/** Whether a value has only characters that a shell takes for text, so that it can be put into a word that may be code. */
+export const isSafeInCode = (value: string): boolean => !/[^\w .,:+=@/-]/.test(value);
 
 type Place = 'request' | 'body' | 'program' | 'argument' | 'script';
 
@@ -94,7 +106,7 @@ function unreplacedIn(text: string, place: Place, names: readonly string[], isDe
         if (isPlaceholder) return `has ${all}, which only checks and hooks get`;
       } else if (!all.startsWith('$(') && isDefined(written)) continue;
       // Any program may hand such a word to a shell, and these names were never meant for anything else.
-      else if (place === 'argument' && /^\$\{?INPLACE_/.test(all) && text.includes(' ')) continue;
+      else if (place === 'argument' && /^\$\{?\w/.test(all) && written.startsWith(olderPrefix) && text.includes(' ')) continue;
       else if (place === 'script') {
         if (names !== ofCalls || (all !== '$(NODE)' && all !== '$(POOL)'))
           return `has ${all} in a script, where it is not replaced; write "$${name}"`;

@@ -1,10 +1,32 @@
 import { describe, expect, it } from '@jest/globals';
-import { replaceVariables, scriptIndex, unreplacedVariables, versionsText } from '../../src/helpers/variables.js';
+import {
+  isSafeInCode,
+  replaceVariables,
+  scriptIndex,
+  unreplacedVariables,
+  versionsText,
+  withOlderNames,
+} from '../../src/helpers/variables.js';
 
 it('replaces known names once, under their former names too', () => {
   const values: Record<string, string> = { NODE_NAME: 'a', TARGET: '$(POOL) $&', POOL: 'b' };
   const text = '$(NODE_NAME) $(NODE) $(INPLACE_NODE) $(TARGET) $(WHEN) $(date) $(constructor)';
   expect(replaceVariables(text, (name) => values[name])).toBe('a a a $(POOL) $& $(WHEN) $(date) $(constructor)');
+});
+
+it('gives an environment the older names too', () => {
+  expect(withOlderNames({ NODE_NAME: 'a', POOL: 'b' })).toEqual({
+    NODE_NAME: 'a',
+    POOL: 'b',
+    INPLACE_NODE: 'a',
+    INPLACE_NODE_NAME: 'a',
+    INPLACE_POOL: 'b',
+  });
+});
+
+it('takes versions and image names for safe in code, and nothing that a shell would act on', () => {
+  const safe = ['', 'kubelet 1.34.3+k3s1, OS 15', 'example.com/os@sha256:0a'];
+  expect([...safe, '1; reboot', '$(a)', '`a`', "'", 'a\n'].filter(isSafeInCode)).toEqual(safe);
 });
 
 it.each([

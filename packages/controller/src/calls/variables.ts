@@ -1,6 +1,6 @@
 // What a check or hook learns, and how each value reaches it as text.
 import { isRecord } from '@gardener-inplace/api';
-import { mayBeCode, replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
+import { isSafeInCode, mayBeCode, replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/helpers';
 import type { Call } from '@gardener-inplace/rollout';
 import { CallFailure } from './failure.js';
 
@@ -29,13 +29,7 @@ const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
 });
 
 /** Every variable is set, so that none is inherited from the hook that started this process. */
-export function environmentOf(call: PoolCall): Readonly<Record<string, string>> {
-  const values = valuesOf(call);
-  return {
-    ...values,
-    ...Object.fromEntries(Object.entries({ NODE: call.node, ...values }).map(([name, value]) => [`INPLACE_${name}`, value])),
-  };
-}
+export const environmentOf = (call: PoolCall): Readonly<Record<string, string>> => withOlderNames(valuesOf(call));
 
 /** What a value must not be or contain: it would end a quoted string, or be read as a path. */
 const unsafe = { url: /^\.\.?$/, query: /["'`\\\p{Cc}]/u, header: /[^ -~]/, argument: /\0/, script: /\0/ };
@@ -51,7 +45,7 @@ export const expand = (text: string, call: PoolCall, place: keyof typeof unsafe,
     if (isName && !/^\w[\w.-]*$/.test(value)) throw new CallFailure(`cannot use this name for $(${written})`);
     if (value === '' && call.kind === 'check') throw new CallFailure(`has no value for $(${written})`);
     if (unsafe[place].test(value)) throw new CallFailure(`cannot use the value of $(${written}) in its ${place}`);
-    if (isCode && /[^\w .,:+=@/-]/.test(value)) throw new CallFailure(`cannot use the value of $(${written}) where it may be read as code`);
+    if (isCode && !isSafeInCode(value)) throw new CallFailure(`cannot use the value of $(${written}) where it may be read as code`);
     // In a regular expression, `1.34.3+k3s1` would not match itself.
     if (place === 'query' && isInPattern(text, written) && /[+*?()[\]{}|^$]/.test(value))
       throw new CallFailure(`cannot use the value of $(${written}) inside a pattern`);

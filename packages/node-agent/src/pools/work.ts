@@ -1,5 +1,5 @@
 import type { InPlacePool } from '@gardener-inplace/api';
-import { readDuration, replaceVariables, scriptIndex } from '@gardener-inplace/api/helpers';
+import { readDuration, replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/helpers';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import { checkPolicy } from '@gardener-inplace/rollout';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
@@ -54,12 +54,8 @@ export function requestOf(work: Work, name: 'upToDate' | 'prepare' | 'apply', at
   const [command = '', ...args] = words.map((word, at) =>
     at === 0 || at === script ? word : replaceVariables(word, (key) => environment[key]),
   );
-  // Scripts that were written for hooks know these names.
-  const others = Object.fromEntries(
-    Object.entries({ NODE: environment['NODE_NAME'] ?? '', ...environment }).map(([key, value]) => [`INPLACE_${key}`, value]),
-  );
   const deadlineMilliseconds = name === 'upToDate' ? 2 * minute : work.timeout;
-  return { command, args, deadlineMilliseconds, attempt, environment: { ...basics, ...others, ...environment } };
+  return { command, args, deadlineMilliseconds, attempt, environment: { ...basics, ...withOlderNames(environment) } };
 }
 
 /** Only 0 and 1 are answers. A missing program must not look like a host that needs a reboot. */

@@ -1,6 +1,6 @@
 // What an InPlacePool may ask of the controller, of other pools, and while its rollout runs. If a rule fails, no node of the pool starts.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
-import { mayBeCode, scriptIndex, unreplacedVariables } from '@gardener-inplace/api/helpers';
+import { isSafeInCode, mayBeCode, replaceVariables, scriptIndex, unreplacedVariables } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, textOf } from '../../model/input.js';
 import { type Block, fieldPath, type FieldPath, forbidden, invalid, type Rule } from '../../rule.js';
 import { collect, type Findings } from '../field-checks.js';
@@ -50,7 +50,8 @@ export const ownSecretsOnly: Rule<InPlacePoolState> = {
 
 function pastesTarget(command: readonly string[]): boolean {
   const script = scriptIndex(command);
-  return command.some((word, at) => at !== script && /\$\((INPLACE_)?TARGET\)/.test(word) && mayBeCode(command, at));
+  const hasTarget = (word: string): boolean => replaceVariables(word, (name) => (name === 'TARGET' ? '' : undefined)) !== word;
+  return command.some((word, at) => at !== script && hasTarget(word) && mayBeCode(command, at));
 }
 
 /** A query with `$NODE_NAME` matches no series, and so would pass while the node's alert fires. */
@@ -69,7 +70,7 @@ export const replacedVariables: Rule<InPlacePoolState> = {
       ),
     ),
     ...(['upToDate', 'prepare', 'apply'] as const)
-      .filter((key) => /[^\w .,:+=@/-]/.test(pool.spec.target ?? '') && pastesTarget(pool.spec[key] ?? []))
+      .filter((key) => !isSafeInCode(pool.spec.target ?? '') && pastesTarget(pool.spec[key] ?? []))
       .map((key) => invalid(spec.child(key), undefined, { detail: 'may run $(TARGET) as code; use a script with "$TARGET"' })),
   ],
 };
