@@ -3,7 +3,7 @@ import { type KubeClient, KubeError, sleep, systemClock } from '@gardener-inplac
 import type { Fault } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { runConductor } from '../src/index.js';
-import { createOutage } from '../src/node-pools/outage.js';
+import { createOutage } from '../src/loop/outage.js';
 import { lease, type ManualPool, startManualPool } from './manual-pool.js';
 
 let pool: ManualPool;

@@ -11,7 +11,7 @@ import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type Po
 import { workOf } from '../loop/events.js';
 import type { Loop } from '../loop/loop.js';
 import { workloadsAround } from '../loop/workloads.js';
-import { createStatusWriter } from './status.js';
+import { createStatusWriter, interruptedStatus } from './status.js';
 
 /** Key in the work queue of the nodes whose pool was deleted. No pool can have it. */
 const orphansKey = 'nodes of deleted pools';
@@ -26,11 +26,13 @@ const isComplete = (pool: InPlacePool): boolean => findCondition(pool, 'Complete
 const concerns = (pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean =>
   selectsNode(pool, node) || pool.status?.record?.includes(`"${nameOf(node)}"`) === true;
 
+const referenceTo = ({ metadata = {} }: InPlacePool) => ({ apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata });
+
 function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
   const [complete, blocked] = [findCondition(pool, 'Complete'), findCondition(pool, 'Blocked')];
   return {
     status,
-    regarding: { apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata: pool.metadata ?? {} },
+    regarding: referenceTo(pool),
     stored: () => ({
       isRunning: complete?.status === 'False',
       cause: blocked?.status === 'True' ? blocked.reason : undefined,
@@ -114,6 +116,12 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
   });
   return {
     plan,
+    interrupted(key, why) {
+      const pool = cache.get(key);
+      if (pool === undefined) return undefined;
+      const steps = status.isBehind() ? [] : status.plan(pool, interruptedStatus(pool, why, clock.now())).steps;
+      return { regarding: referenceTo(pool), steps };
+    },
     poolsOfNode,
     poolsOfPod(pod) {
       const node = caches.nodes.get(nodeNameOf(pod));

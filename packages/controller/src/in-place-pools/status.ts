@@ -1,8 +1,10 @@
-// When the status of an InPlacePool is written.
-import { type InPlacePool, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
+// When the status of an InPlacePool is written, and what it says while no plan can be made.
+import { type InPlacePool, type InPlacePoolCondition, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
 import { findCondition, nameOf, sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Informer } from '@gardener-inplace/kube-runtime';
 import type { Step } from '../loop/driver.js';
+import { reasonOf } from '../loop/events.js';
+import type { Interruption } from '../loop/failing-reads.js';
 
 /** Counts and messages change with every step of every node, so they wait for a write that is due anyway, or this long. */
 const paceMilliseconds = 15_000;
@@ -20,6 +22,24 @@ const urgentPart = (status: InPlacePoolStatus | undefined): string =>
     status?.pendingKubernetesVersion,
     ...['Complete', 'Blocked', 'Ready', 'Reconciling', 'Stalled'].map((type) => holds(status, type)),
   ]);
+
+/** The stored status with the cause in its conditions. Only a plan may change the record and the counts. */
+export function interruptedStatus(pool: InPlacePool, { blocker, needsPerson }: Interruption, now: number): InPlacePoolStatus {
+  const { status: stored = {} } = pool;
+  if (!needsPerson && holds(stored, 'Blocked')) return stored;
+  const conditionOf = (type: string, isTrue: boolean): InPlacePoolCondition => {
+    const status = isTrue ? 'True' : 'False';
+    const before = findCondition(pool, type);
+    const lastTransitionTime = before?.status === status ? before.lastTransitionTime : new Date(now).toISOString().replace(/\.\d+/, '');
+    const message = `${blocker.cause}; ${blocker.help}`;
+    return { type, status, observedGeneration: pool.metadata?.generation ?? 0, lastTransitionTime, reason: reasonOf(blocker), message };
+  };
+  const whileWaiting = holds(stored, 'Ready') ? { Complete: false } : { Complete: false, Ready: false, Reconciling: true };
+  const wanted = needsPerson ? { Complete: false, Blocked: true, Ready: false, Reconciling: false, Stalled: true } : whileWaiting;
+  const changed = Object.entries(wanted).map(([type, isTrue]) => conditionOf(type, isTrue));
+  const byType = new Map([...(stored.conditions ?? []), ...changed].map((each) => [each.type, each]));
+  return { ...stored, conditions: [...byType.values()] };
+}
 
 /** Its state is safe to lose. */
 export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {

@@ -4,6 +4,7 @@ import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { Call, Decision, EvictionAnswer, Heartbeats, PoolStatus } from '@gardener-inplace/rollout';
 import type { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { Answers } from '../calls/runner.js';
+import type { Interruption } from './failing-reads.js';
 import type { LiveRead } from './live-nodes.js';
 import type { Refusal } from './perform.js';
 
@@ -17,6 +18,8 @@ export interface LoopDriver {
   poolsOfBudget(budget: CheckedObject<PodDisruptionBudget>): readonly string[];
   /** Plans a pool. A rejection is retried with a backoff. */
   plan(pool: string, pass: Pass): Promise<Plan>;
+  /** For a pool that cannot be planned: the object that gets its Events, and the writes that say so. Undefined if the pool is gone. */
+  interrupted(pool: string, why: Interruption): { readonly regarding: KubeObject; readonly steps?: readonly Step[] } | undefined;
   /** For the checks and hooks whose call has no target. */
   describeTarget?(pool: string): Promise<string | undefined>;
   /** Called after each step that was sent, unless the driver does without it. */

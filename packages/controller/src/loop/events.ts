@@ -1,7 +1,7 @@
 // The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events may be lost; `explain`
 // does not depend on them.
 import type { EventRecorder, KubeObject } from '@gardener-inplace/kube-runtime';
-import type { Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
+import type { Blocker, Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { PoolView, Step } from './driver.js';
 
@@ -57,17 +57,25 @@ function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): 
   return { isRunning: !isOver(status) && (isRunning || hasCandidates(status)), away: [], failed, cause };
 }
 
+/** A code as the reason of a condition. */
+export const reasonOf = ({ code }: Blocker): string =>
+  code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
+
 export type PoolEvents = ReturnType<typeof createPoolEvents>;
 
 /** The Events of one pool. Its state is safe to lose. */
 export function createPoolEvents(pool: string, recorder: EventRecorder, { nodes }: Pick<ClusterCaches, 'nodes'>) {
   let reported: Reported | undefined;
   let lastStatus: PoolStatus | undefined;
+  let isInterrupted = false;
   function record(occasion: Occasion, regarding: KubeObject | undefined, note: string, action?: string): void {
     const wording = wordings[occasion];
     if (wording && regarding)
       recorder.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note: withoutOutput(note) });
   }
+  // Events with the same action become a series, which keeps its first note.
+  const stopped = (regarding: KubeObject | undefined, blocker: Blocker): void =>
+    record('stopped', regarding, `${blocker.code}: ${blocker.detail}`, `StoppingFor${reasonOf(blocker)}`);
   // A node that is lost has only its name.
   const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });
 
@@ -86,24 +94,29 @@ export function createPoolEvents(pool: string, recorder: EventRecorder, { nodes 
     undelivered: ({ name, when, node }: Call, detail: string): void =>
       record('undelivered', nodeNamed(node), `hook ${name} of pool ${pool} failed ${when} the update, and is not tried again: ${detail}`),
 
+    /** The pool needs a person, and has no plan. */
+    interrupted(regarding: KubeObject, blocker: Blocker): void {
+      if (!isInterrupted) stopped(regarding, blocker);
+      isInterrupted = true;
+    },
+
     planned(view: PoolView, steps: readonly Step[]): void {
       const { status, regarding } = view;
       const { needsPerson, blocker } = status;
       const before = reported ?? reportedEarlier(view, steps);
       const isRunning = !isOver(status) && (before.isRunning || hasCandidates(status) || steps.some(({ kind }) => kind === 'candidate'));
-      const cause = needsPerson?.code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
+      const cause = needsPerson && reasonOf(needsPerson);
       if (isRunning && !before.isRunning) record('started', regarding, `the update of pool ${pool} has started`);
       for (const { name, state, detail = 'the update failed' } of status.nodes) {
         if (state === 'failed' && !before.failed.includes(name)) record('failed', nodeNamed(name), detail);
         if (state === 'done' && before.away?.includes(name)) record('release', nodeNamed(name), 'the node is back in service');
       }
-      // Events with the same action become a series, which keeps its first note.
-      if (needsPerson && cause !== before.cause)
-        record('stopped', regarding, `${needsPerson.code}: ${needsPerson.detail}`, `StoppingFor${cause}`);
+      if (needsPerson && cause !== before.cause) stopped(regarding, needsPerson);
       if (!isRunning && before.isRunning)
         record('completed', regarding, blocker?.detail ?? `no node of pool ${pool} is waiting for an update`);
       const away = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
       lastStatus = status;
+      isInterrupted = false;
       reported = { isRunning, away, failed: namesOf(status, 'failed'), cause };
     },
   };

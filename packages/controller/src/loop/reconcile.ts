@@ -15,6 +15,7 @@ import type { Enqueue } from './cluster-caches.js';
 import type { LoopDriver, Facts, Pass, Plan, Step, Work } from './driver.js';
 import type { PoolEvents } from './events.js';
 import type { EvictionMemory } from './eviction-memory.js';
+import { createFailingReads } from './failing-reads.js';
 import { createFaultyNodes, nodeOf } from './faulty-nodes.js';
 import type { HeartbeatReader } from './heartbeats.js';
 import { createLiveRead } from './live-nodes.js';
@@ -74,6 +75,7 @@ export function createReconciler(
 ): (context: ReconcileContext) => Promise<ReconcileResult> {
   const { target, calls, clock, log, metrics, events } = around;
   const faulty = createFaultyNodes(clock, (node, cause) => events?.unwritable(node, cause));
+  const failingReads = createFailingReads(clock);
   /** Consecutive reconciles in which a write was refused. */
   let refusedRounds = 0;
   let lastClosing = -Infinity;
@@ -91,6 +93,21 @@ export function createReconciler(
     const plan = await driver.plan(pool, pass);
     const { reliesOn } = plan;
     return reliesOn?.nodes.length ? reliesOn.replan(createLiveRead(target, around.readPod, reliesOn.nodes, pass.signal)) : plan;
+  }
+
+  async function reportFailedRead(error: unknown, what: string, signal: AbortSignal): Promise<void> {
+    const why = failingReads.failed(error, what);
+    if (why === undefined) return;
+    const found = driver.interrupted(pool, why);
+    // The next plan needs no Leases to see that the pool is gone.
+    if (found === undefined) return void (work = undefined);
+    if (why.needsPerson) {
+      isMeasured = true;
+      metrics?.setStopped(pool);
+      events?.interrupted(found.regarding, why.blocker);
+    }
+    // A write may well fail too. The failed read is the one to report.
+    await apply(found.steps ?? [], [], signal, () => undefined).catch(() => undefined);
   }
 
   /** @param isCounted whether the outcome says something about the node */
@@ -148,10 +165,16 @@ export function createReconciler(
   return async ({ signal }) => {
     if (around.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
     const wasIdle = work === undefined;
-    const heartbeats = wasIdle ? undefined : await around.heartbeats.read(signal);
+    const failedTo = (what: string) => async (error: unknown) => {
+      if (!wasIdle) await reportFailedRead(error, what, signal);
+      throw error;
+    };
+    const heartbeats = wasIdle ? undefined : await around.heartbeats.read(signal).catch(failedTo('list the Leases in kube-node-lease'));
     let taken: Facts | undefined;
     const facts = (): Facts => (taken ??= takeFacts(heartbeats));
-    const plan = await decide({ signal, facts, replicas: (holder) => readReplicas(target, awaitedWorkloads(holder), { signal }) });
+    const replicas: Pass['replicas'] = (holder) => readReplicas(target, awaitedWorkloads(holder), { signal });
+    const plan = await decide({ signal, facts, replicas }).catch(failedTo("read the pool's objects"));
+    failingReads.succeeded();
     if (plan.work !== undefined) work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
     if (wasIdle && work !== undefined) return { againAfterMilliseconds: 0 };
     const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];

@@ -141,6 +141,11 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     };
   }
 
+  function snapshotNow(key: string): PoolSnapshot | undefined {
+    const objects = snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
+    return objects && readSnapshot(objects).snapshot;
+  }
+
   /** Without the Secret, the MachineClass is the nearest thing to a name. */
   async function describeTarget(key: string): Promise<string | undefined> {
     const objects = snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
@@ -152,6 +157,10 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   return {
     plan,
     describeTarget,
+    interrupted(key) {
+      const [regarding] = snapshotNow(key)?.deployments ?? [];
+      return regarding && { regarding };
+    },
     poolsOfNode: ({ metadata }) => poolsOfNode(caches, metadata.name ?? ''),
     poolsOfPod: (pod) => poolsOfNode(caches, nodeNameOf(pod)),
     // Finding the pools of a budget's pods would mean matching every pod of its namespace on every change.

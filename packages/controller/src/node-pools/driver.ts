@@ -1,6 +1,6 @@
 // The driver for one pool that is known by the labels of its nodes and keeps its record in a Lease.
 import { type Node, resources } from '@gardener-inplace/api';
-import { systemClock } from '@gardener-inplace/kube-runtime';
+import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
 import type { ConductorPlan } from '@gardener-inplace/rollout';
 import { type LoopDriver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
@@ -49,6 +49,8 @@ interface Hooks<P, S> extends Required<Pick<LoopDriver, 'onStep' | 'onFailure'>>
   readonly onFinal: (plan: P) => void;
   /** Called in place of a plan while another replica is in charge. */
   readonly onStandBy: () => void;
+  /** Called before `onFailure` once a read has kept failing. */
+  readonly onInterrupted: (cause: string) => void;
 }
 
 /** The Lease and the ConfigMap are not watched, so they are read at least this often. */
@@ -68,10 +70,17 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
   /** The last plan, what it read from the server, and until when it holds if nothing changes. */
   let current: { readonly plan: P; readonly polled: string; readonly until: number } | undefined;
   const nextPoll = (until: number): number => Math.min(pollMilliseconds, until - clock.now());
+  let lastLease: KubeObject | undefined;
+  const leaseReference = (found: KubeObject | undefined): KubeObject => ({
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: found?.metadata ?? lease,
+  });
   loop.enqueue(pool);
 
   async function planPass(_: string, { signal, facts, replicas }: Pass): Promise<Plan> {
     const polled = await reader.poll(signal);
+    lastLease = polled.lease;
     const instead = kind.standBy?.(polled.lease);
     if (instead !== undefined) {
       hooks.onStandBy();
@@ -93,7 +102,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
       view: () => ({
         ...view,
         status: plan.poolStatus,
-        regarding: { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: polled.lease?.metadata ?? lease },
+        regarding: leaseReference(polled.lease),
       }),
       calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),
       begin: () => (hooks.onPlan(plan, cached), steps),
@@ -140,5 +149,9 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
     if (source === 'reconcile') loop.enqueue(pool, pollMilliseconds);
     hooks.onFailure(error, source);
   };
-  return { ...reader, plan: planPass, onStep: hooks.onStep, onFailure };
+  const interrupted: LoopDriver['interrupted'] = (_, { blocker }) => {
+    hooks.onInterrupted(blocker.cause);
+    return { regarding: leaseReference(lastLease) };
+  };
+  return { ...reader, plan: planPass, interrupted, onStep: hooks.onStep, onFailure };
 }

@@ -16,7 +16,7 @@ import type { Step } from '../loop/driver.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
 import { createNodePoolDriver, type NodePoolKind, type NodePoolPlan } from './driver.js';
-import { createOutage, isListing, mayPass, outageMilliseconds } from './outage.js';
+import { createOutage, isListing, mayPass, outageMilliseconds } from '../loop/outage.js';
 import { drainCheckObjects } from './reader.js';
 
 type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
@@ -70,6 +70,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   let unready: string | undefined = 'the pool has not been read yet';
   let lastPass: number | undefined;
   let hasSeenLease = false;
+  let hasNamedRead = false;
 
   function waitOut(error: KubeError | StartError, text: string, why: string): void {
     // The update may be the cause of the outage, as on a sole control plane node.
@@ -82,6 +83,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   function onPassed(): void {
     outage.end();
     unready = undefined;
+    hasNamedRead = false;
     conflicts = 0;
   }
 
@@ -153,6 +155,10 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     },
     onFinal: (plan) => endWith({ plan }),
     onStandBy: onPassed,
+    onInterrupted(cause) {
+      if (!hasNamedRead) onWarning(cause);
+      hasNamedRead = true;
+    },
     onFailure(error, source) {
       if (source === 'first-list' && isListing(Object.values({ ...loop.caches }))) outage.end();
       // One broken watch is routine. If it stays broken, the next pass fails.

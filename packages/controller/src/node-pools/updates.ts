@@ -9,7 +9,7 @@ import { attemptPatch, type Order, readiness } from '@gardener-inplace/node-stat
 import { endPatch, mayStart, showsAttempt } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { find } from '../loop/live-nodes.js';
-import { mayPass } from './outage.js';
+import { mayPass } from '../loop/outage.js';
 import { type Carried, createSignsOfLife } from './signs-of-life.js';
 import { measureSilence } from './silence.js';
 import { describeError, summarizeError } from './warnings.js';

@@ -41,6 +41,10 @@ export const blockerCodes = {
   UNREADABLE: is(['urgent'], person('a MachineDeployment of the pool is malformed', 'fix the field listed under "unreadable"')),
   RECORD_UNREADABLE: is(['urgent'], person('the record of the rollout is damaged or has a newer format', 'upgrade, or remove the record')),
   POOL_INVALID: is(['urgent'], person('the InPlacePool breaks a rule', 'correct the pool')),
+  READ_FAILED: wait(
+    'a read that the rollout needs keeps failing, such as the list of the Leases',
+    'check the API server; the rollout goes on once the read succeeds',
+  ),
   OTHER_POOL_FIRST: wait('a pool in `after` is not complete, or one with the same nodes is in trouble', 'see what that pool waits for'),
   OTHER_POOL_BUSY: is(['planned'], wait('another InPlacePool with the same nodes has its turn')),
   PAUSED: is(['planned'], person('the pool is paused', 'resume it')),
