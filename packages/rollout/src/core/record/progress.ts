@@ -16,6 +16,8 @@ export interface Baseline {
     readonly conditions: Readonly<Record<string, boolean>>;
     /** The number of DRA devices, by driver. */
     readonly drivers?: Readonly<Record<string, number>> | undefined;
+    /** How many of those no taint kept from being allocated. Earlier releases did not store it. */
+    readonly untainted?: Readonly<Record<string, number>> | undefined;
   };
   /** Static pods that were not ready, and DaemonSets whose pod was not, as `namespace/name`. */
   readonly unready: readonly string[];
@@ -204,7 +206,7 @@ const trackedNode = object(
 
 const baselineShape = object(
   {
-    node: object({ devices: map(text), taints: list(text), conditions: map(flag), drivers: map(amount) }, [
+    node: object({ devices: map(text), taints: list(text), conditions: map(flag), drivers: map(amount), untainted: map(amount) }, [
       'devices',
       'taints',
       'conditions',
