@@ -131,15 +131,16 @@ describe.each(programs)('%s', (program) => {
     // Between two of the plans that a timer causes.
     await pool.wait(0.025);
     expect(seen.at(-1)?.resourceSlices).toEqual([]);
+    const taints = [{ key: 'xid', effect: 'NoSchedule' }];
     const spec = { driver: 'gpu.example', pool: { name: 'gpus', generation: 1 } };
     seen.length = 0;
     for (const nodeName of ['outsider', 'b'])
       pool.cluster.store.put(resources.resourceSlices, {
         metadata: { name: nodeName },
-        spec: { ...spec, nodeName, devices: [{ name: 'gpu' }] },
+        spec: { ...spec, nodeName, devices: [{ name: 'gpu' }, { name: 'broken', taints }] },
       });
     await pool.wait(0.015);
-    expect(seen.at(-1)?.resourceSlices).toEqual([expect.objectContaining({ spec: { ...spec, nodeName: 'b', devices: [{}] } })]);
+    expect(seen.at(-1)?.resourceSlices).toEqual([expect.objectContaining({ spec: { ...spec, nodeName: 'b', devices: [{}, { taints }] } })]);
   });
 });
 

@@ -27,9 +27,13 @@ function slimNode(node: Node): Node {
   return node.spec?.unschedulable === true ? slim : withoutManagedFields(slim);
 }
 
-/** Plans only count the devices. */
-const slimSlice = ({ metadata, spec }: Pick<Node, 'metadata'> & { readonly spec?: { readonly devices?: readonly object[] } }): object =>
-  withoutManagedFields({ metadata: metadata ?? {}, spec: { ...spec, devices: spec?.devices?.map(() => ({})) ?? [] } } as Node);
+type Slice = Pick<Node, 'metadata'> & { readonly spec?: { readonly devices?: readonly ({ readonly taints?: unknown } | null)[] } };
+
+/** Plans only count the devices and read their taints. */
+function slimSlice({ metadata, spec }: Slice): object {
+  const devices = spec?.devices?.map((device) => (device?.taints ? { taints: device.taints } : {})) ?? [];
+  return withoutManagedFields({ metadata: metadata ?? {}, spec: { ...spec, devices } } as Node);
+}
 
 /** An object without the parts that no command reads. The items of a list from the server state no `kind`. */
 export function slimmed<T extends object>(object: T, kind: unknown = (object as { readonly kind?: unknown }).kind): T {

@@ -28,8 +28,10 @@ export interface CachedVolume extends KubeObject {
   };
 }
 
-/** What is kept of a ResourceSlice. Plans only count its devices. */
-export type CachedSlice = KubeObject & { readonly spec?: { nodeName?: string; driver?: string; pool?: object; devices?: object[] } };
+/** What is kept of a ResourceSlice. Plans only count its devices and read their taints. */
+export type CachedSlice = KubeObject & {
+  readonly spec?: { nodeName?: string; driver?: string; pool?: object; devices?: { taints?: unknown }[] };
+};
 
 /** Reports once that something optional may not be listed, and what is lost by that. */
 export type OnRefused = (what: string, loss: string, error: unknown) => void;
@@ -59,7 +61,10 @@ const affinityValues = ({ spec }: CachedVolume): readonly string[] =>
     .flatMap(({ values = [] }) => values);
 
 function trimSlice({ metadata: { name = '', uid = '', resourceVersion = '' } = {}, spec = {} }: CachedSlice): CachedSlice {
-  return { metadata: { name, uid, resourceVersion }, spec: { ...spec, devices: spec.devices?.map(() => ({})) ?? [] } };
+  return {
+    metadata: { name, uid, resourceVersion },
+    spec: { ...spec, devices: spec.devices?.map(({ taints }) => (taints ? { taints } : {})) ?? [] },
+  };
 }
 
 export const createOptionalCaches = (target: KubeClient, options: OptionalOptions) => ({

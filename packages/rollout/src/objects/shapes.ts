@@ -146,6 +146,8 @@ export const shapes = {
   Lease: object({ metadata, spec: object({ holderIdentity: text, renewTime: text, leaseDurationSeconds: integer }) }),
 } as const satisfies Readonly<Record<string, Shape>>;
 
+const device = object({ taints: list(object({ key: text, effect: text })) });
+
 /** What a caller has found out beside the objects. */
 export const factShapes = {
   evictions: map(object({ outcome: text, retryAt: text, detail: text, attempts: integer }, ['outcome', 'retryAt', 'detail'])),
@@ -156,7 +158,7 @@ export const factShapes = {
   heartbeats: map(object({ renewTime: text, seenAt: text, readAt: text, aliveAfter: text, isSilent: flag }, ['renewTime', 'isSilent'])),
   resourceSlices: list(
     object({
-      spec: object({ nodeName: text, driver: text, pool: object({ name: text, generation: integer }), devices: list(object({})) }),
+      spec: object({ nodeName: text, driver: text, pool: object({ name: text, generation: integer }), devices: list(device) }),
     }),
   ),
 } as const satisfies Readonly<Record<string, Shape>>;

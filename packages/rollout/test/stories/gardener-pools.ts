@@ -162,7 +162,7 @@ export class Conducted extends Rollout {
 
   report(): Report {
     const { lease, replicas, policy } = this;
-    const report = explainNodePool(this.pool(), { lease, replicas, policy, now: this.time() });
+    const report = explainNodePool(this.pool(), { lease, replicas, policy, now: this.time(), resourceSlices: this.facts.resourceSlices });
     const { state, poolStatus } = this.plan();
     if (report.isComplete !== (state === 'done')) throw new Error('explain and the plan disagree');
     return { ...report, poolStatus };

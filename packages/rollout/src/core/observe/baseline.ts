@@ -1,12 +1,11 @@
 import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
-import { readAs } from '@gardener-inplace/node-state/internal';
 import { staysBecause } from '../../drain/pods.js';
 import { problemConditionsOf, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
-import { factShapes } from '../../objects/shapes.js';
 import type { RolloutNode } from '../node.js';
 import type { Baseline } from '../record/progress.js';
 import type { StartContext } from '../types.js';
+import { draDevices, lostDevices } from './dra-devices.js';
 import { isOfDaemonSet, lastingNameOf } from './pods.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
@@ -53,19 +52,13 @@ const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.st
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
   pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
 
-interface Slice {
-  readonly spec?: { nodeName?: string; driver?: string; pool?: { name?: string; generation?: number }; devices?: readonly object[] };
-}
-
-/** The number of DRA devices on a node, by driver. While a driver replaces its slices, only the newest of each pool count. */
-function draDevices(slices: readonly object[] | undefined, name: string): Readonly<Record<string, number>> | undefined {
-  const here = slices?.filter((slice: Slice | null) => slice?.spec?.nodeName === name);
-  const specs = here && readAs<Slice[]>(here, factShapes.resourceSlices).value?.flatMap(({ spec }) => spec ?? []);
-  const counts = new Map<string, number>();
-  for (const { driver = '', pool: { name: pool, generation = 0 } = {}, devices = [] } of specs ?? [])
-    if (!specs?.some((each) => each.driver === driver && each.pool?.name === pool && (each.pool?.generation ?? 0) > generation))
-      counts.set(driver, (counts.get(driver) ?? 0) + devices.length);
-  return specs && Object.fromEntries(bounded([...counts].sort(([a], [b]) => (a < b ? -1 : 1))));
+/** The DRA part of a baseline. */
+function deviceCounts(devices: ReturnType<typeof draDevices>): Pick<NonNullable<Baseline['node']>, 'drivers' | 'untainted'> {
+  const found = bounded([...(devices ?? [])].map(([driver, { all, untainted }]) => [driver, all, untainted] as const));
+  return {
+    drivers: Object.fromEntries(found.map(([driver, all]) => [driver, all])),
+    untainted: Object.fromEntries(found.map(([driver, , untainted]) => [driver, untainted])),
+  };
 }
 
 export const baselineOf = ({ podsOn, rules, resourceSlices }: StartContext, { name, node }: RolloutNode): Baseline => ({
@@ -74,7 +67,7 @@ export const baselineOf = ({ podsOn, rules, resourceSlices }: StartContext, { na
       devices: Object.fromEntries(bounded(devicesOf(node))),
       taints: bounded(hardTaints(node).map(taintName).sort()),
       conditions: Object.fromEntries(bounded(conditionsOf(node))),
-      ...(resourceSlices?.length && { drivers: draDevices(resourceSlices, name) }),
+      ...(resourceSlices?.length && deviceCounts(draDevices(resourceSlices, name, rules.mayChange))),
     },
   }),
   unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(lastingNameOf))].sort()),
@@ -120,7 +113,6 @@ export function differences(
 ): readonly string[] {
   if (before === undefined || !isCompared) return [];
   if (!isReady(node)) return [notReady];
-  const drivers = before.drivers && draDevices(resourceSlices, nodeName);
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
   const newTaints = hardTaints(node).filter((taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key));
   const wanted = newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
@@ -129,9 +121,7 @@ export function differences(
     ...Object.entries(before.devices)
       .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
       .map(([name, amount]) => `allocatable ${name} fell from ${amount} to ${amountOf(name)}`),
-    ...Object.entries((drivers && before.drivers) ?? {})
-      .filter(([name, count]) => (own(drivers, name) ?? 0) < count && !mayChange(name))
-      .map(([name, count]) => `the devices of DRA driver ${name} fell from ${count} to ${own(drivers, name) ?? 0}`),
+    ...lostDevices(before, resourceSlices, nodeName, mayChange),
     ...conditionsOf(node)
       .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
       .map(([type, isTrue]) => `condition ${type} is ${isTrue}`),
