@@ -116,6 +116,35 @@ function unreplacedIn(text: string, place: Place, names: readonly string[], isDe
   return undefined;
 }
 
+/** What other tools call the node: kured's `$NODE_ID`, a shell's `$HOSTNAME`, a dashboard's `$instance`. */
+const namesNode = (name: string): boolean => /^(?:(?:my|k8s|kube|kured)_?)?(?:node|host|instance|machine)(?:_?(?:id|name))?$/i.test(name);
+
+/** With its opening bracket and its name. `$1` and a `$` that ends a pattern have no name. */
+const dollarVariable = /(?<!\\)\$(?:([{(]) *)?([A-Za-z_]\w{0,29})\w*(?: *[})](?<=[{(] *\w+ *.))?/g;
+/** These spellings are also ordinary text, so they count only with a name for the node. */
+const nodeTemplate = /\{\{-? {0,9}[$.\w]{0,30}?\b(\w{1,30}) {0,9}-?\}\}|%24(?:%28|%7B)?(\w{1,30})(?:%29|%7D)?/g;
+
+/**
+ * A variable of another tool in a check or hook. Nothing replaces it. A `$` within a word is text, as in the Windows service
+ * `MSSQL$EXPRESS`, and so is one before a word in lower case in an address, as in OData's `$filter`.
+ */
+function foreignIn(text: string, field: string, isDefined: (name: string) => boolean): string | undefined {
+  const isRequest = field !== 'body' && field !== 'command';
+  for (const { 0: all, 1: bracket, 2: name = '', index } of text.matchAll(dollarVariable)) {
+    if (bracket !== '(' && isDefined(name)) continue;
+    const isUpper = name === name.toUpperCase();
+    const startsWord = !/\w/.test(text[index - 1] ?? '');
+    const isForNode = namesNode(name) && (isUpper ? startsWord || name.startsWith('NODE') : isRequest && startsWord);
+    if (isForNode) return `has ${all}, which is not replaced; write $(NODE_NAME)`;
+    const isVariable = bracket !== undefined || (startsWord && (isUpper || field === 'query'));
+    const literal = { query: ', or [$] in a pattern', url: ', or %24 for a $' }[field] ?? '';
+    if (isRequest && isVariable) return `has ${all}, which is unknown; write its value${literal}`;
+  }
+  const [template] =
+    [...text.matchAll(nodeTemplate)].find(([, a, b]) => isRequest && /^node/i.test(a ?? b ?? '') && namesNode(a ?? b ?? '')) ?? [];
+  return template && `has ${template}, which is not replaced; write $(NODE_NAME)`;
+}
+
 const stringsIn = (value: unknown, depth = 0): readonly string[] =>
   typeof value === 'string'
     ? [value]
@@ -125,10 +154,12 @@ const stringsIn = (value: unknown, depth = 0): readonly string[] =>
 
 /**
  * The fields of a check, a hook or a pool's spec that have one of our variables in a spelling that is not replaced, each with what to
- * write instead. Such a query would match nothing, and so pass.
+ * write instead. Such a query would match nothing, and so pass. The variables of other tools count too, except in code, which may have
+ * its own, and in a notification, which is better sent with a flaw than not at all.
  */
 export function unreplacedVariables(subject: unknown): readonly (readonly [field: string, detail: string])[] {
-  return Object.entries(isRecord(subject) ? subject : {}).flatMap(([field, value]) => {
+  const fields = isRecord(subject) ? subject : {};
+  return Object.entries(fields).flatMap(([field, value]) => {
     const isCommand = ['command', 'upToDate', 'prepare', 'apply'].includes(field);
     if (!isCommand && !['url', 'query', 'headers', 'body'].includes(field)) return [];
     const [words, names] = [stringsIn(value), isCommand && field !== 'command' ? ofPools : ofCalls];
@@ -137,7 +168,18 @@ export function unreplacedVariables(subject: unknown): readonly (readonly [field
       field === 'body' ? field : !isCommand ? 'request' : at === 0 ? 'program' : at === script ? 'script' : 'argument';
     // In a request, `node=` is a label or a parameter.
     const isDefined = definedIn(words.join(' ').replaceAll('=', isCommand || field === 'body' ? '=' : ''));
-    const detail = words.map((word, at) => unreplacedIn(word, placeOf(at), names, isDefined)).find((each) => each !== undefined);
+    const isCode = (at: number): boolean => isCommand && (at === script || mayBeCode(words, at));
+    const texts = names === ofCalls && fields['notification'] !== true ? words.filter((_, at) => !isCode(at)) : [];
+    const detail = [
+      ...words.map((word, at) => unreplacedIn(word, placeOf(at), names, isDefined)),
+      ...texts.map((text) =>
+        foreignIn(
+          replaceVariables(text, () => '-'),
+          field,
+          isDefined,
+        ),
+      ),
+    ].find((each) => each !== undefined);
     return detail === undefined ? [] : [[field, detail] as const];
   });
 }

@@ -120,6 +120,45 @@ describe('a variable that would not be replaced', () => {
   });
 });
 
+describe('a variable of another tool', () => {
+  it.each(['$NODE_ID', '${NODE_ID}', '$(NODE_ID)', '$node_id', '$HOSTNAME', '$instance', '{{ .NodeID }}', '%24%7BNODE_ID%7D'])(
+    'is taken for the node if it is written %s',
+    (spelling) => {
+      const detail = `has ${spelling}, which is not replaced; write $(NODE_NAME)`;
+      const check = { url: `http://a/${spelling}`, query: `count(up{node="${spelling}"})`, headers: { a: spelling } };
+      expect(unreplacedVariables(check)).toEqual(Object.keys(check).map((field) => [field, detail]));
+    },
+  );
+
+  it.each([
+    [{ query: 'up{cluster="$cluster"}' }, 'has $cluster, which is unknown; write its value, or [$] in a pattern'],
+    [{ query: 'up{node="$(NODE_NAME)", zone="eu${ZONE}"}' }, 'has ${ZONE}, which is unknown; write its value, or [$] in a pattern'],
+    [{ query: 'up{node=~"^ip$NODE_ID$"}' }, 'has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
+    [{ url: 'http://a/?rack=$RACK' }, 'has $RACK, which is unknown; write its value, or %24 for a $'],
+    [{ headers: { 'X-Scope-OrgID': '${tenant}' } }, 'has ${tenant}, which is unknown; write its value'],
+    [{ body: { silence: '$NODE_ID' } }, 'has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
+    [{ command: ['./idle', '--node=$NODE_ID'] }, 'has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
+  ])('is named in %j', (subject, detail) => {
+    expect(unreplacedVariables(subject)).toEqual([[Object.keys(subject)[0], detail]]);
+  });
+
+  it.each([
+    { query: 'up{job=~"^(a|b)$", pod=~"a$|b$", node=~"$(NODE_NAME)$"}' },
+    { query: 'label_replace(up, "a", "$1_x ${1}y $HOST ${port}", "instance", "(?P<HOST>.*):(?<port>.*)")' },
+    { query: 'windows_service_state{name="MSSQL$SQLEXPRESS", class="Outer$Host", volume="C$"}' },
+    { query: 'up{topic=~"[$]SYS/.*|\\\\$JS"}' },
+    { url: 'https://a/$metadata/%24LATEST?$filter=a&$top=1', headers: { a: 'k$EY' } },
+    { body: { text: 'costs $USD 5, see $HOME' } },
+    { url: 'https://a/$NODE_ID', notification: true },
+    { command: ['sh', '-c', 'NODE_ID=$NODE_NAME; echo $NODE_ID $HOME $HOSTNAME'] },
+    { command: ['awk', '$NF', 'file'] },
+    { command: ['ssh', '$(NODE_NAME)', 'test', '-n', '$HOSTNAME'] },
+    { apply: ['envsubst', '$HOSTNAME'] },
+  ])('is not found in %j', (subject) => {
+    expect(unreplacedVariables(subject)).toEqual([]);
+  });
+});
+
 it('describes only what looks like a version', () => {
   expect([versionsText('v1.36.2', '1592.4.0'), versionsText(1, '$(reboot)')]).toEqual(['kubelet 1.36.2, OS 1592.4.0', undefined]);
 });

@@ -68,8 +68,10 @@ async function perform(given: PoolCall, caller: Caller, onOutput: (text: string)
   }
   const { url: secretUrl, ...credentials } = await readCredentials(call.action, caller.target, signal);
   const address = call.action.url ?? secretUrl;
-  const [[, inSecret] = []] = unreplacedVariables({ url: address });
-  if (inSecret !== undefined) throw new CallFailure(`the url of its credentials ${inSecret}`);
+  const [[, inSecret] = []] = unreplacedVariables({ url: address, notification: call.action.notification });
+  // What looks like an unknown variable may be part of a token.
+  if (inSecret !== undefined)
+    throw new CallFailure(`the url of its credentials ${inSecret.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable')}`);
   const request = { ...credentials, url: parseAddress(address && expand(address, call, 'url')), headers: headersOf(call) };
   signal.throwIfAborted();
   if (query === undefined)

@@ -92,6 +92,7 @@ describe('variables', () => {
 
   it.each([
     [{ query: 'up{node="$NODE_NAME"}' }, 'v2', 'its query has $NODE_NAME, which is not replaced; write $(NODE_NAME)'],
+    [{ query: 'up{node="$NODE_ID"}' }, 'v2', 'its query has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
     [{ query: 'up{version="$(TARGET)"}' }, undefined, 'has no value for $(TARGET)'],
     [{ query: 'up{version="$(TARGET)"}' }, 'a"} and up{a="', 'cannot use the value of $(TARGET) in its query'],
     [{ query: 'up{version=~"v$(TARGET)"}' }, '1.34.3+k3s1', 'cannot use the value of $(TARGET) inside a pattern'],
@@ -102,6 +103,15 @@ describe('variables', () => {
 
   it('fail a check if they are misspelt in the address of its Secret', async () => {
     expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$NODE`)).toMatch(/^the url of its credentials has \$NODE,/);
+  });
+
+  it('fail a check if the address of its Secret has an unknown one, which is not quoted', async () => {
+    expect(await ask(checkOf({ secret: 'a/b' }), `${endpoint.url}/$HIDDEN`)).toMatch(/^the url of its credentials has a variable, which/);
+  });
+
+  it('of another tool do not keep a notification from being sent', async () => {
+    const call = checkOf({ secret: 'a/b', notification: true }, { kind: 'hook' });
+    expect(await ask(call, `${endpoint.url}/$NODE_ID`)).toBe('answered 200');
   });
 
   it('are not pasted into what may be the script of another program', async () => {

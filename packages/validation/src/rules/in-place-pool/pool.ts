@@ -59,7 +59,7 @@ export const replacedVariables: Rule<InPlacePoolState> = {
   id: 'V-POOL-14',
   sentence: 'A pool writes each variable so that its value arrives as text.',
   condition:
-    'Invalid at a url, query, headers or body with a look-alike such as `$NODE_NAME`, and at a command that may run its target as code.',
+    'Invalid at a url, query, headers or body with a look-alike such as `$NODE_NAME` or `$NODE_ID`, and at a command that may run its target as code.',
   exceptions: 'A query may refer to a named group of its own. A notification only gets a warning.',
   source,
   messages: { 'V-POOL-14': '{detail}' },

@@ -2,6 +2,7 @@
 import {
   type InPlacePool,
   type InPlacePoolSpec,
+  isRecord,
   type LabelSelector,
   marks,
   type Node,
@@ -63,13 +64,6 @@ function slipIn(command: readonly string[], spec: InPlacePoolSpec): string | und
 const secretInUrl =
   /[?&][\w-]{0,30}(?:token|key|sig|signature|secret|password)=(?!\$)|:\/\/[^\s/:@]+:[^\s/@$]+@|hooks\.slack\.com\/|\/api\/webhooks\/|\/webhookb2\/|\/bot\d+:|\.\w+(?::\d+)?\/hooks\/[a-z\d]{20}/i;
 
-/** Such as kured's `$NODE_ID`, which would match no series. `label_replace` has references to its groups. */
-function foreignVariable(action: unknown): string | undefined {
-  const [query = '', ...others] = ['query', 'url'].map((key) => textOf(memberAt(action, key)));
-  const text = [query, ...others, JSON.stringify(memberAt(action, 'headers'))].join(' ');
-  return [...text.matchAll(/\$\{?([A-Z][A-Z\d_]+)\b\}?/g)].find(([, name]) => !query.includes(`<${name}>`))?.[0];
-}
-
 const callWarnings = ({ policy }: InPlacePoolSpec): readonly string[] =>
   ['checks', 'hooks'].flatMap((list) =>
     entriesOf(memberAt(policy, list)).flatMap((action, at) => {
@@ -77,9 +71,9 @@ const callWarnings = ({ policy }: InPlacePoolSpec): readonly string[] =>
         String(value).includes('$(') ? [] : name,
       );
       const place = `spec.policy.${list}[${at}]`;
-      const [[[field, misspelt] = []], foreign] = [unreplacedVariables(action), foreignVariable(action)];
+      // A notification is sent with the variable of another tool, but that is worth a warning.
+      const [[field, misspelt] = []] = unreplacedVariables(isRecord(action) ? { ...action, notification: false } : {});
       if (misspelt !== undefined) return memberAt(action, 'notification') === true ? `${place}.${field}: ${misspelt}` : [];
-      if (foreign !== undefined) return `${place}: ${foreign} is sent as it is; variables are written like $(NODE_NAME)`;
       if (secretInUrl.test(textOf(memberAt(action, 'url')) ?? ''))
         return `${place}.url: every node can read this token; put the address into a Secret under the key url`;
       return headers.some((name) => /token|key|secret/i.test(name)) ? `${place}.headers: every node can read this token; use secret` : [];
