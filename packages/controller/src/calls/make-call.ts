@@ -54,24 +54,31 @@ export async function makeCall(call: PoolCall, caller: Caller, signal: AbortSign
   }
 }
 
+/** Finding the target takes a request, which most checks do not need. */
+async function withTarget(call: PoolCall, { describeTarget }: Caller, address?: string): Promise<PoolCall> {
+  const { kind, action, target } = call;
+  const mayUseIt = kind === 'hook' || action.command !== undefined || /TARGET|_VERSION/.test(JSON.stringify([action, address]));
+  return { ...call, target: target ?? (mayUseIt ? await describeTarget?.() : undefined) };
+}
+
 /** Resolves with the detail of a call that has passed. */
 async function perform(given: PoolCall, caller: Caller, onOutput: (text: string) => void, signal: AbortSignal): Promise<string> {
   const { command, query } = given.action;
   const [[field, misspelt] = []] = unreplacedVariables(given.action);
   if (misspelt !== undefined) throw new CallFailure(`its ${field} ${misspelt}`);
-  const needsTarget = given.kind === 'hook' || command !== undefined || /TARGET|_VERSION/.test(JSON.stringify(given.action));
-  const call = { ...given, target: given.target ?? (needsTarget ? await caller.describeTarget?.() : undefined) };
   if (command !== undefined) {
     if (caller.allowCommands !== true) throw new CallFailure('is a command, which this program does not run');
+    const call = await withTarget(given, caller);
     await runCommand({ words: wordsOf(command, call), env: environmentOf(call), onOutput }, signal);
     return 'exited with 0';
   }
-  const { url: secretUrl, ...credentials } = await readCredentials(call.action, caller.target, signal);
-  const address = call.action.url ?? secretUrl;
-  const [[, inSecret] = []] = unreplacedVariables({ url: address, notification: call.action.notification });
+  const { url: secretUrl, ...credentials } = await readCredentials(given.action, caller.target, signal);
+  const address = given.action.url ?? secretUrl;
+  const [[, inSecret] = []] = unreplacedVariables({ url: address, notification: given.action.notification });
   // What looks like an unknown variable may be part of a token.
   if (inSecret !== undefined)
     throw new CallFailure(`the url of its credentials ${inSecret.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable')}`);
+  const call = await withTarget(given, caller, address);
   const request = { ...credentials, url: parseAddress(address && expand(address, call, 'url')), headers: headersOf(call) };
   signal.throwIfAborted();
   if (query === undefined)

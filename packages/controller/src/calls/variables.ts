@@ -21,7 +21,7 @@ const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
   POOL: call.pool,
   TARGET: call.target ?? '',
   // The target of Gardener's pools begins with it.
-  KUBERNETES_VERSION: call.kubernetesVersion ?? /^kubelet ([^,]+)/.exec(call.target ?? '')?.[1] ?? '',
+  KUBERNETES_VERSION: call.kubernetesVersion ?? /^kubelet (v?\d+\.\d+[\w.+-]*)(?:,|$)/.exec(call.target ?? '')?.[1] ?? '',
   WHEN: call.when,
   OUTCOME: call.outcome ?? '',
   OTHERS_AWAY: String(call.othersAway),

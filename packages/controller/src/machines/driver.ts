@@ -141,24 +141,21 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     };
   }
 
-  function snapshotNow(key: string): PoolSnapshot | undefined {
-    const objects = snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
-    return objects && readSnapshot(objects).snapshot;
-  }
+  const objectsOf = (key: string) => snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
 
-  /** Without the Secret, the MachineClass is the nearest thing to a name. */
+  /** Only the agents' Secret names the versions. A check that asked about any other name would match nothing, and pass. */
   async function describeTarget(key: string): Promise<string | undefined> {
-    const objects = snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
+    const objects = objectsOf(key);
     const secret = objects && agentSecretOf(objects);
-    const versions = secret && (await readVersions(target, secret).catch(() => undefined));
-    return versions ?? (objects && readSnapshot(objects).snapshot.deployments[0]?.spec?.template?.spec?.class?.name);
+    return secret && readVersions(target, secret).catch(() => undefined);
   }
 
   return {
     plan,
     describeTarget,
     interrupted(key) {
-      const [regarding] = snapshotNow(key)?.deployments ?? [];
+      const objects = objectsOf(key);
+      const regarding = objects && readSnapshot(objects).snapshot.deployments[0];
       return regarding && { regarding };
     },
     poolsOfNode: ({ metadata }) => poolsOfNode(caches, metadata.name ?? ''),

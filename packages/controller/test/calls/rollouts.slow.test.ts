@@ -1,4 +1,4 @@
-import { resources } from '@gardener-inplace/api';
+import { marks, resources } from '@gardener-inplace/api';
 import { createMetrics, type Occurrence, silentLogger } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
@@ -59,11 +59,34 @@ describe('a controller', () => {
     statuses = {};
     await pool.time.runUntil(() => pool.isRolled('metal-v2') && logged.filter((line) => line === 'Hook called').length === 4);
     expect(hooks()).toEqual(['pool node-0 before', 'pool node-0 updated', 'pool node-1 before', 'pool node-1 updated']);
-    expect(payloads()[0]?.['target']).toBe('metal-v2');
+    expect(payloads()[0]).not.toHaveProperty('target');
     expect(logged.filter((line) => line.startsWith('Check'))).toEqual(['Check failed', 'Check passes again']);
     const exposed = await metrics.text();
     expect(exposed).toContain(`gardener_inplace_calls_total{pool="${namespace}/pool",kind="hook",name="chat",result="success"} 4`);
     expect(JSON.stringify([shown, exposed])).not.toMatch(new RegExp(`hidden|${endpoint.url}`));
+  });
+
+  it("fails a check about the target until the agents' Secret names the versions", async () => {
+    pool = await startVirtualPool({ replicas: 1, maxUnavailable: 1, rebootMilliseconds: [60_000] });
+    pool.startController(undefined, { policy: { checks: [{ name: 'released', url: `${endpoint.url}/$(TARGET)` }] } });
+    await pool.time.runUntil(() => pool.isRolled('metal-v1'));
+    await pool.useClass('metal-v2');
+    await pool.time.runUntil(
+      () => endpoint.received.length > 0 || JSON.stringify(pool.deployment()).includes('has no value for $(TARGET)'),
+    );
+    expect([endpoint.received, pool.nodes().filter(({ spec }) => spec?.unschedulable)]).toEqual([[], []]);
+
+    const { store } = pool.cluster;
+    const config = { spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } } };
+    const data = { 'osc.yaml': btoa(JSON.stringify(config)) };
+    store.put(resources.secrets, { metadata: { namespace: 'kube-system', name: 'agents' }, data } as never);
+    for (const { metadata, ...node } of pool.nodes())
+      store.put(resources.nodes, {
+        ...node,
+        metadata: { ...metadata, labels: { ...metadata?.labels, [marks.nodeAgentSecretName]: 'agents' } },
+      });
+    await pool.time.runUntil(() => pool.isRolled('metal-v2'));
+    expect(endpoint.received[0]?.path).toBe('/kubelet%201.36.2%2C%20OS%201592.4.0');
   });
 
   it('calls no hook that it could not store, and ends its call when it loses the leadership', async () => {

@@ -93,6 +93,7 @@ describe('variables', () => {
   it.each([
     [{ query: 'up{node="$NODE_NAME"}' }, 'v2', 'its query has $NODE_NAME, which is not replaced; write $(NODE_NAME)'],
     [{ query: 'up{node="$NODE_ID"}' }, 'v2', 'its query has $NODE_ID, which is not replaced; write $(NODE_NAME)'],
+    [{ query: 'up{version="$(KUBERNETES_VERSION)"}' }, 'kubelet flags', 'has no value for $(KUBERNETES_VERSION)'],
     [{ query: 'up{version="$(TARGET)"}' }, undefined, 'has no value for $(TARGET)'],
     [{ query: 'up{version="$(TARGET)"}' }, 'a"} and up{a="', 'cannot use the value of $(TARGET) in its query'],
     [{ query: 'up{version=~"v$(TARGET)"}' }, '1.34.3+k3s1', 'cannot use the value of $(TARGET) inside a pattern'],
@@ -112,6 +113,12 @@ describe('variables', () => {
   it('of another tool do not keep a notification from being sent', async () => {
     const call = checkOf({ secret: 'a/b', notification: true }, { kind: 'hook' });
     expect(await ask(call, `${endpoint.url}/$NODE_ID`)).toBe('answered 200');
+  });
+
+  it('get the target in the address of a Secret too', async () => {
+    const caller = { ...withSecret({ url: `${endpoint.url}/$(KUBERNETES_VERSION)` }), describeTarget: async () => 'kubelet 1.36.2' };
+    await makeCall(checkOf({ secret: 'a/b' }), caller, never);
+    expect(endpoint.received).toMatchObject([{ path: '/1.36.2' }]);
   });
 
   it('are not pasted into what may be the script of another program', async () => {
