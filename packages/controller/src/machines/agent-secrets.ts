@@ -1,12 +1,18 @@
-import { inPlaceSpecOf, marks, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
+import { inPlaceSpecOf, marks, type Node, type OperatingSystemConfig, resources, type Secret } from '@gardener-inplace/api';
 import { versionsText } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, type Logger, type ObjectReference, systemClock } from '@gardener-inplace/kube-runtime';
 import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
+import { decodeNode } from '@gardener-inplace/node-state';
 
-/** Reads the checksum of a pool's configuration from its agents' Secret. The Secret's data is not kept. */
+/** Reads the checksum and the versions of a pool's configuration from its agents' Secret. The Secret's data is not kept. */
 export interface AgentSecrets {
   /** Undefined if the Secret cannot be read or has no checksum. */
   checksumOf(secret: ObjectReference, signal: AbortSignal): Promise<string | undefined>;
+  /**
+   * What the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined while the Secret may still be that of the former
+   * template, because a node that waits for its update has applied it. It rejects if the Secret cannot be read.
+   */
+  versionsOf(secret: ObjectReference, nodes: readonly Node[]): Promise<string | undefined>;
 }
 
 /** Cached, because a pool is reconciled many times a second during a rollout. */
@@ -19,17 +25,23 @@ interface Reading {
   readonly keepMilliseconds: number;
 }
 
-/** What the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. It rejects if their Secret cannot be read. */
-export async function readVersions(target: Pick<KubeClient, 'get'>, secret: ObjectReference): Promise<string | undefined> {
-  const { data } = await target.get<Secret>(resources.secrets, secret);
+/** gardenlet may write the configuration after the template. The planner waits as long before it takes an unchanged one for the new one. */
+const unchangedMilliseconds = 10 * 60_000;
+
+function versionsIn({ data }: Secret): string | undefined {
   const [config] = parseYamlDocuments(Buffer.from(data?.['osc.yaml'] ?? '', 'base64').toString());
   const { kubelet, operatingSystemVersion } = inPlaceSpecOf(config?.value as OperatingSystemConfig).value ?? {};
   return versionsText(kubelet, operatingSystemVersion);
 }
 
+const waitsWith = (node: Node, checksum: string | undefined): boolean =>
+  checksum !== undefined && node.metadata?.annotations?.[marks.appliedChecksum] === checksum && decodeNode(node).phase === 'Candidate';
+
 export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Logger, 'warn'>, clock: Clock = systemClock): AgentSecrets {
   const known = new Map<string, { readonly checksum: string | undefined; readonly until: number }>();
   const told = new Set<string>();
+  /** By Secret: the checksum that waiting nodes have applied, and when that was first seen. */
+  const unchanged = new Map<string, { readonly checksum: string | undefined; readonly since: number }>();
   const read = async (secret: ObjectReference, signal: AbortSignal): Promise<Reading> => {
     try {
       const { metadata } = await target.get<Secret>(resources.secrets, secret, { signal });
@@ -50,6 +62,18 @@ export function createAgentSecrets(target: Pick<KubeClient, 'get'>, log: Pick<Lo
     }
   };
   return {
+    async versionsOf(reference, nodes) {
+      const secret = await target.get<Secret>(resources.secrets, reference);
+      const checksum = secret.metadata?.annotations?.[marks.secretChecksum];
+      if (!nodes.some((node) => waitsWith(node, checksum))) {
+        unchanged.delete(reference.name);
+        return versionsIn(secret);
+      }
+      const last = unchanged.get(reference.name);
+      const since = last !== undefined && last.checksum === checksum ? last.since : clock.monotonic();
+      unchanged.set(reference.name, { checksum, since });
+      return clock.monotonic() - since < unchangedMilliseconds ? undefined : versionsIn(secret);
+    },
     checksumOf: async (secret, signal) => {
       const key = `${secret.namespace ?? ''}/${secret.name}`;
       const last = known.get(key);

@@ -16,7 +16,7 @@ import { type LoopDriver, nothingToDo, type Pass, type Plan, type PoolView, pool
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
-import { createAgentSecrets, readVersions } from './agent-secrets.js';
+import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
@@ -147,7 +147,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   async function describeTarget(key: string): Promise<string | undefined> {
     const objects = objectsOf(key);
     const secret = objects && agentSecretOf(objects);
-    return secret && readVersions(target, secret).catch(() => undefined);
+    return secret && agentSecrets.versionsOf(secret, readSnapshot(objects).snapshot.nodes).catch(() => undefined);
   }
 
   return {
