@@ -113,6 +113,8 @@ export const marks = {
    * `asked` and waits. The controller answers `seen TIME`, and then `agreed`. Without the annotation, the agent does not wait.
    */
   reboot: 'inplace.gardener.cloud/reboot',
+  /** Set by a person. `true`: the node may be updated although it is one of only two etcd members, so that etcd stops meanwhile. */
+  acceptEtcdOutage: 'inplace.gardener.cloud/accept-etcd-outage',
   /** Since when a node of a pool without Machines has been waiting for its update, RFC 3339. */
   waitingSince: 'inplace.gardener.cloud/waiting-since',
   /** Names the InPlacePool whose update has left the node ill. It outlasts the pool, for one that is created again. */

@@ -174,6 +174,8 @@ export interface ControlPlaneNode {
   readonly isGranted?: boolean;
   /** It is Ready, and its update has not got beyond the drain. */
   readonly isDraining?: boolean;
+  /** The other etcd member, if there are only two and no person has agreed that this one goes down. */
+  readonly onlyEtcdPeer?: string | undefined;
 }
 
 /** Those of all pools, sorted by name. */

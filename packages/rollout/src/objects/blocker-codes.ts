@@ -115,6 +115,10 @@ export const blockerCodes = {
   DRAIN_IMPOSSIBLE: person('the drain cannot end, or it or one like it was given up', 'check the workload of the pod that is named'),
   BUDGET_IN_USE: wait('a disruption budget of its pods has no room now, or its drain is tried last', 'wait for its other pods to be ready'),
   CONTROL_PLANE: wait('another control plane node is away, is not healthy or goes first', 'control plane nodes are updated one at a time'),
+  TWO_ETCD_MEMBERS: is(
+    ['urgent'],
+    person('the node is one of only two etcd members, so its update would stop etcd', 'add a third member, or accept the outage'),
+  ),
   LIMIT_PER_LABEL: wait('as many nodes with the same value of a label are away as maxUnavailablePer allows', 'it starts when one is back'),
   OTHER_ZONE_FIRST: is(['planned'], wait('another zone is updated first')),
   HELD_BY_POD: is(['planned'], wait('a pod on the node asks not to be disturbed', 'remove the mark to let the node start')),

@@ -32,6 +32,8 @@ const peer =
     [pool.otherNodes, pool.pods] = [[node], pods];
   };
 
+const healthyPods = [mirrorPod('etcd', first), mirrorPod('etcd', 'cp'), mirrorPod('kube-vip', 'cp', 'False')];
+const acceptsOutage = { metadata: { annotations: { 'inplace.gardener.cloud/accept-etcd-outage': 'true' } } };
 const updating = { conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }] };
 const peerTroubles: readonly (readonly [string, object, (readonly Pod[])?])[] = [
   ['is not ready', notReady],
@@ -182,7 +184,7 @@ export const starts: readonly Story[] = [
     size: 1,
     steps: [
       [inTurn(changes(first, asControlPlane), peer(patch, pods)), '→ waiting: 1 CONTROL_PLANE'],
-      [peer({}, [mirrorPod('etcd', first), mirrorPod('etcd', 'cp'), mirrorPod('kube-vip', 'cp', 'False')]), '1 → done'],
+      [inTurn(changes(first, acceptsOutage), peer({}, healthyPods)), '1 → done'],
     ],
     says: `control plane node cp ${trouble}`,
   })),

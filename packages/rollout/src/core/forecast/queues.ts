@@ -83,6 +83,7 @@ export class Queues {
         hasOnlyJobs(context, node),
         isBlocked,
         isControlPlaneNode(node),
+        context.controlPlane?.get(nameOf(node))?.onlyEtcdPeer,
         ...Object.keys(context.policy.maxUnavailablePer ?? {}).map((label) => JSON.stringify(node.metadata?.labels?.[label])),
       ].join();
     };

@@ -2,6 +2,7 @@ import type { Input } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { rulesOf } from '../../policy/rules.js';
+import { agreementBlocker } from '../gates/control-plane.js';
 import { resolveLimit } from '../gates/limit.js';
 import { decideStarts, startContext } from '../gates/starts.js';
 import { windowWarnings } from '../gates/window.js';
@@ -119,7 +120,10 @@ function startingPoint(input: ForecastInput, now: string) {
   const controlPlane =
     input.controlPlane &&
     new Map(
-      [...input.controlPlane].map(([name, { trouble }]) => [name, trouble?.isLasting === true && !recovers(name) ? { trouble } : {}]),
+      [...input.controlPlane].map(([name, { trouble, onlyEtcdPeer }]) => [
+        name,
+        { trouble: trouble?.isLasting === true && !recovers(name) ? trouble : undefined, onlyEtcdPeer },
+      ]),
     );
   return {
     context: startContext({ nodes, pods, rules, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
@@ -141,7 +145,7 @@ function stillDown(actual: StartContext, ended: readonly SimulatedNode[]): reado
 
 /** The driver's nodes, in the state that the record and people's decisions give them. */
 const simulatedNodes = (
-  { nodes, setAside }: ForecastInput,
+  { nodes, setAside, controlPlane }: ForecastInput,
   { nodeNamed }: StartContext,
   wholePool: ForecastGroup,
 ): readonly SimulatedNode[] =>
@@ -153,7 +157,7 @@ const simulatedNodes = (
     return {
       ...each,
       state,
-      obstacle,
+      obstacle: obstacle ?? agreementBlocker(controlPlane, each),
       isDown: each.isDown === true && !isRecovering,
       group: each.group ?? wholePool,
       hasTarget: each.state === 'done',

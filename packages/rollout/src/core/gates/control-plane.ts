@@ -1,35 +1,33 @@
 // etcd needs a majority of its members, so at most one control plane node is away, whatever the limit. gardenlet does the same
 // (gardener#15030). Setting a node aside does not make it vote: only a node that no longer exists can be given up.
-import { marks, type Node, type Pod } from '@gardener-inplace/api';
-import { controlPlaneLabels, findCondition, isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { marks, type Node } from '@gardener-inplace/api';
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/disruptions.js';
-import { mirrorAnnotation } from '../../drain/pods.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { isSilent } from '../../node/heartbeats.js';
 import { holdBlocker } from '../../node/hold.js';
 import { whyBeingRemoved } from '../../node/taints.js';
-import { because, blocked } from '../../objects/blocker.js';
-import { isReady, isTerminating, nameOf, own, parseJson, podName } from '../../objects/helpers.js';
-import type { RolloutNode } from '../node.js';
+import { because, blocked, type Blocker } from '../../objects/blocker.js';
+import { isReady, nameOf, own, parseJson } from '../../objects/helpers.js';
+import { isByPerson, type RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
-import type { BlockerOfPolicy } from '../outcome.js';
+import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type { ClusterFacts, ControlPlane, ControlPlaneNode, RolloutContext, StartContext } from '../types.js';
+import { componentOf, etcdMembers, expectations, removalAdvice, troubleOfMember } from './control-plane-members.js';
 
 type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
 
 const lasting = (cause: string, help: string): Trouble => ({ cause, help, isLasting: true });
-const rolesOf = ({ metadata }: Node): string => controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined).join(' and ');
-const remove = (node: Node): string => `if it has left the control plane, remove its label ${rolesOf(node)}`;
 
 const updating: Trouble = { cause: 'is being updated' };
 const unproven: Trouble = { cause: 'has not proved healthy since its update' };
 const silent: Trouble = { cause: 'has not renewed its Lease', help: 'if this lasts, check its kubelet' };
 const failed = lasting('has failed its update', 'fix the cause, then retry its update');
-const lost = lasting('was lost in an update', 'bring it back, or remove its etcd member and set it aside as gone');
+const lost = lasting('was lost in an update', 'bring it back, or replace its etcd member and set it aside as gone');
 
 /**
  * The control plane nodes that a driver sees, each with what keeps it from serving. Undefined if the pool has none.
@@ -37,7 +35,7 @@ const lost = lasting('was lost in an update', 'bring it back, or remove its etcd
  * @param slots the pool's nodes that have a slot in its record
  */
 export function controlPlaneOf(
-  members: readonly { readonly node: Node }[],
+  members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
   { nodes, otherNodes = [], pods = [], otherPods = [], awayElsewhere = [], otherRecords = [], heartbeats }: ClusterFacts,
   slots: Iterable<string>,
   now: string,
@@ -50,6 +48,8 @@ export function controlPlaneOf(
   const tracked = troubleOfTracks(tracks, (name) => byName.has(name));
   const podsOn = indexPods([...pods, ...otherPods].filter((pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined));
   const expectedOf = expectations([...byName.values()], podsOn);
+  const voters = etcdMembers([...byName.values()], podsOn, expectedOf);
+  const manual = new Set(members.filter(isByPerson).map(({ node }) => nameOf(node)));
 
   const found = new Map<string, ControlPlaneNode>([...tracked].map(([name, trouble]) => [name, { trouble }]));
   for (const [name, node] of byName) {
@@ -60,44 +60,19 @@ export function controlPlaneOf(
       inUpdate ?? troubleOfNode(node) ?? silence ?? troubleOfMember(node, podsOn(name), expectedOf(node)) ?? tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
     const isDraining = phase === 'Draining' && isReady(node);
-    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining });
+    // In a manual pool no node starts until a person has selected it.
+    const isAgreed = manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
+    const isOneOfTwo = voters.length === 2 && voters.includes(name);
+    const onlyEtcdPeer = isOneOfTwo && !isAgreed ? voters.find((other) => other !== name) : undefined;
+    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining, onlyEtcdPeer });
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function troubleOfNode(node: Node): Trouble | undefined {
-  if (!isReady(node)) return lasting('is not ready', `repair it, or ${remove(node)}`);
+  if (!isReady(node)) return lasting('is not ready', `repair it, or ${removalAdvice(node)}`);
   if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
-  return node.spec?.unschedulable === true ? lasting('is cordoned', `uncordon it, or ${remove(node)}`) : undefined;
-}
-
-const components = ['etcd', 'kube-apiserver'] as const;
-/** k3s and RKE2 report the health of a node's etcd member in this condition (k3s, pkg/etcd/etcd.go). */
-const voter = 'EtcdIsVoter';
-const etcdRole = 'node-role.kubernetes.io/etcd';
-
-/** A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE` with gardenadm. */
-const componentOf = (pod: Pod): string | undefined =>
-  pod.metadata?.annotations?.[mirrorAnnotation] === undefined ? undefined : components.find((each) => nameOf(pod).startsWith(`${each}-`));
-
-/**
- * What one member shows is expected of all, so a missing pod does not pass for a cluster without such pods, as with k3s. Only the role
- * `etcd` makes a difference: k3s and RKE2 can run etcd and the API server on separate nodes.
- */
-function expectations(members: readonly Node[], podsOn: (name: string) => readonly Pod[]) {
-  const shown = members.flatMap((node) => [...podsOn(nameOf(node)).map(componentOf), findCondition(node, voter)?.type]);
-  const runsEtcd = (node: Node): boolean => rolesOf(node).includes(etcdRole) || !members.some((each) => rolesOf(each).includes(etcdRole));
-  return (node: Node) => shown.filter((each) => (each === 'kube-apiserver' ? rolesOf(node) !== etcdRole : runsEtcd(node)));
-}
-
-function troubleOfMember(node: Node, pods: readonly Pod[], expected: readonly (string | undefined)[]): Trouble | undefined {
-  if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True')
-    return { cause: `does not have the condition ${voter}=True`, help: 'if this lasts, check its etcd member' };
-  const [unready] = pods.flatMap((pod) => (isReady(pod) && !isTerminating(pod) ? [] : podName(pod))).sort();
-  if (unready !== undefined) return { cause: `has the pod ${unready}, which is not ready`, help: 'if this lasts, check that pod' };
-  const missing = components.find((each) => expected.includes(each) && !pods.some((pod) => componentOf(pod) === each));
-  if (missing === undefined) return undefined;
-  return { cause: `has no ${missing} pod, unlike other control plane nodes`, help: `if this lasts, check its kubelet, or ${remove(node)}` };
+  return node.spec?.unschedulable === true ? lasting('is cordoned', `uncordon it, or ${removalAdvice(node)}`) : undefined;
 }
 
 /** Only its track remembers that a node which no longer exists belonged to the control plane. */
@@ -115,6 +90,17 @@ function troubleOfTracks(tracks: Tracks, exists: (name: string) => boolean): Rea
 /** The exported types list only the codes that they began with, because widening them would break exhaustive switches. */
 const waitingFor = (name: string, { cause, help }: Trouble) =>
   blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, { help }) as unknown as BlockerOfPolicy;
+
+/** Two members are both needed for a majority. So are two of three, if the Node of a dead third was deleted or has lost its role. */
+function twoMembersBlocker(controlPlane: ControlPlane | undefined, name: string): BlockerOfPolicy | undefined {
+  const peer = controlPlane?.get(name)?.onlyEtcdPeer;
+  if (peer === undefined) return undefined;
+  const cause = `${[name, peer].sort().join(' and ')} are the only etcd members, so etcd stops while either is down`;
+  const help = `add a third member, or accept the outage: annotate both nodes with ${marks.acceptEtcdOutage}=true`;
+  return blocked('TWO_ETCD_MEMBERS', cause, { help }) as unknown as BlockerOfPolicy;
+}
+
+export const needsAgreement = (blocker: Blocker | undefined): boolean => blocker?.code === 'TWO_ETCD_MEMBERS';
 
 /**
  * Why a node must not start because of another control plane node. The node's own state does not count, so its repair can go on.
@@ -142,7 +128,7 @@ export function controlPlaneGate(
     if (away !== undefined) return waitingFor(away, troubleOf(away)!);
     // Two nodes that are both next must not wait for each other. The caller starts only one.
     const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
-    return next === undefined ? undefined : goesFirst(next);
+    return twoMembersBlocker(controlPlane, nameOf(node)) ?? (next === undefined ? undefined : goesFirst(next));
   };
 }
 
@@ -151,14 +137,30 @@ export function controlPlaneGate(
  * no vote away. Of two that are drained at once, the first by name goes.
  */
 export function quorumBlocker(
-  { controlPlane }: RolloutContext,
+  { controlPlane }: Pick<RolloutContext, 'controlPlane'>,
   { name, node }: RolloutNode,
   isUp = isReady(node),
 ): BlockerOfPolicy | undefined {
   if (!isControlPlaneNode(node) || !isUp) return undefined;
   for (const [other, { trouble, isDraining }] of controlPlane() ?? [])
     if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) return waitingFor(other, trouble);
-  return undefined;
+  return twoMembersBlocker(controlPlane(), name);
+}
+
+/** Why a node that has started stops before its ready mark or its reboot, if only a person can end that. */
+export function agreementBlocker(controlPlane: ControlPlane | undefined, each: RolloutNode): BlockerOfPolicy | undefined {
+  if (controlPlane?.get(each.name)?.onlyEtcdPeer === undefined) return undefined;
+  const isAsking = each.phase === 'Updating' && rebootRequest(each) !== undefined;
+  const isDraining = each.selection === 'handed-over' ? conductedSince(each.node) !== undefined : each.phase === 'Draining';
+  if (!isAsking && !isDraining) return undefined;
+  const found = quorumBlocker({ controlPlane: () => controlPlane }, each, isAsking || isReady(each.node));
+  return needsAgreement(found) ? found : undefined;
+}
+
+/** The agreement that a node of the pool waits for, before or after its start. */
+export function awaitedAgreement({ controlPlane, nodes }: RolloutContext, starts: Starts | undefined): BlockerOfPolicy | undefined {
+  if (controlPlane() === undefined) return undefined;
+  return nodes.map((each) => agreementBlocker(controlPlane(), each) ?? starts?.skipped.get(each.name)).find(needsAgreement);
 }
 
 /** When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent waits for an answer. */

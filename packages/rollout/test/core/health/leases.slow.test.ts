@@ -8,6 +8,8 @@ import { hasShownLife } from '../../../src/node/heartbeats.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { first, fourth, podOf, ready, type Rollout, second, third } from './rollouts.js';
 
+const acceptsOutage = { metadata: { annotations: { [marks.acceptEtcdOutage]: 'true' } } };
+
 const every = Object.keys(kinds) as readonly Kind[];
 const driven = every.filter((kind) => !kind.includes('conductor'));
 
@@ -159,7 +161,7 @@ describe.each(driven)('%s', (kind) => {
     function asking(members: readonly string[]): Rollout {
       const pool = read(kinds[kind]({ updateTimeout: '20m' }, 4));
       for (const name of members) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } });
-      pool.after(0);
+      pool.change(first, acceptsOutage).after(0);
       const { target = '' } = readiness(pool.node(first));
       return pool.change(first, attemptPatch(pool.node(first), { target, bootID: 'before', started: pool.time() }));
     }
@@ -228,6 +230,6 @@ it.each([
     }));
   };
   pool.pods = [...member(first, roles, runs), ...member(second, otherRoles, otherRuns)];
-  pool.after(0);
+  pool.change(first, acceptsOutage).after(0);
   expect(pool.started.filter((name) => name === first)).toHaveLength(started);
 });
