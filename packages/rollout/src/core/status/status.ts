@@ -2,7 +2,7 @@
 import type { Phase } from '@gardener-inplace/node-state';
 import { type Blocker, blockerOf, hasTrait } from '../../objects/blocker.js';
 import { countOf, lazy } from '../../objects/helpers.js';
-import { rebootRequest } from '../gates/control-plane.js';
+import { awaitedAgreement, rebootRequest } from '../gates/control-plane.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { followStall, stuckMilliseconds } from '../record/stall.js';
@@ -65,7 +65,10 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     const idle = needsPerson !== undefined ? 'stopped' : wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
     const first = firstInLine(open);
     // No free slot would help while a node waits for the control plane to agree to its reboot.
-    const asking = open.find(({ member, reason }) => member && rebootRequest(member) !== undefined && reason().code === 'CONTROL_PLANE');
+    const asking = open.find(
+      ({ member, reason }) =>
+        member && rebootRequest(member) !== undefined && ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code),
+    );
     const blocker = asking?.reason() ?? (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
     return {
       state: isComplete && needsPerson === undefined ? 'done' : isMoving ? 'rolling' : idle,
@@ -113,7 +116,7 @@ function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInp
   if (failed !== undefined) return named(failed);
   const obstacleOfLine = ({ doubt, member, state }: Line) =>
     doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
-  return open.map(obstacleOfLine).find((each) => hasTrait(each, 'urgent')) ?? alarm ?? starts?.alarm;
+  return open.map(obstacleOfLine).find((each) => hasTrait(each, 'urgent')) ?? alarm ?? starts?.alarm ?? awaitedAgreement(rollout, starts);
 }
 
 /** Most reasons of a node do not name it. */
