@@ -12,7 +12,7 @@ import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { isAnnounced } from './calls/hooks.js';
 import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
-import { controlPlaneGate, goesFirst, oneControlPlaneNode } from './control-plane.js';
+import { controlPlaneGate, goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone, inTurn, isLeftBehind } from './order.js';
@@ -63,6 +63,7 @@ export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Pa
 
 export const stages: readonly Stage[] = [
   requests,
+  etcdMembers,
   repairs,
   retrial,
   trial,
@@ -111,6 +112,13 @@ const inOrderOf =
 
 function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
+}
+
+/** Like a node that is held, one that waits for a person's agreement keeps no zone's turn and no canary's place. */
+function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
+  if (given.controlPlane === undefined) return {};
+  const quorum = quorumOf(queue, seen, given);
+  return sift(queue, (node) => (needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined));
 }
 
 const awayIn = ({ verdicts }: Observation, { away = none, nodeNamed }: StartContext) =>
