@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { controlPlanes } from './control-plane.js';
 import { type Kind, kinds } from './kinds.js';
 import { addNewGates, newGates } from './new-gates.js';
 import { starts } from './starts.js';
@@ -8,7 +9,7 @@ import { trouble } from './trouble.js';
 
 addNewGates();
 
-const stories = [...starts, ...trouble, ...stuck, ...newGates];
+const stories = [...starts, ...controlPlanes, ...trouble, ...stuck, ...newGates];
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {

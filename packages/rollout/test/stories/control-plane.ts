@@ -1,0 +1,100 @@
+// Control planes that an update would stop: those with two etcd members, and those with one node.
+import { marks, type Node } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
+import { controlPlane, mirrorPod } from '../support/builders.js';
+import { changes, inTurn, type Story } from './story.js';
+import { first, notReady, ready, type Rollout, second, third } from './world.js';
+
+const etcdRole = { 'node-role.kubernetes.io/etcd': 'true' };
+const labelled = (labels: object) => ({ metadata: { labels } });
+const accepts = (name: string, value = 'true') => changes(name, { metadata: { annotations: { [marks.acceptEtcdOutage]: value } } });
+
+/** The ways in which a control plane node shows etcd. */
+export const signs = {
+  pod: (pool: Rollout, name: string) => {
+    pool.pods = [...pool.pods, mirrorPod('etcd', name)];
+    return labelled(controlPlane);
+  },
+  role: () => labelled(etcdRole),
+  condition: () => ({ ...labelled(controlPlane), status: { conditions: [ready, { type: 'EtcdIsVoter', status: 'True' }] } }),
+};
+
+type Sign = keyof typeof signs;
+
+export const members =
+  (sign: Sign, ...names: readonly string[]) =>
+  (pool: Rollout) =>
+    names.forEach((name) => pool.change(name, signs[sign](pool, name)));
+
+/** A member outside the pool. */
+export const joins =
+  (sign: Sign, patch: object = {}) =>
+  (pool: Rollout) => {
+    const node = mergePatch({ metadata: { name: 'cp' }, status: { conditions: [ready] } }, signs[sign](pool, 'cp'));
+    pool.otherNodes = [mergePatch(node, patch) as Node];
+  };
+
+const stopped = '→ stopped by TWO_ETCD_MEMBERS';
+
+export const controlPlanes: readonly Story[] = [
+  ...(['pod', 'role', 'condition'] as const).map((sign): Story => ({
+    title: `two nodes that show etcd by a ${sign} wait for a third, and the workers go on`,
+    steps: [
+      [members(sign, first, second), `3 ${stopped}`, { twoEtcdMembers: '1 2 3 → done' }],
+      [joins(sign), '1 2 → done', { twoEtcdMembers: '→ done' }],
+    ],
+  })),
+  {
+    title: 'a person agrees to the outage of two etcd members for each node, and for good',
+    notFor: 'twoEtcdMembers',
+    size: 2,
+    steps: [
+      [inTurn(members('pod', first, second), accepts(first, 'false')), stopped],
+      [accepts(second), `2 ${stopped}`],
+      [accepts(first), '1 → done'],
+      [(pool) => pool.newVersion(), '1 2 → done'],
+    ],
+    says: 'annotate both nodes with inplace.gardener.cloud/accept-etcd-outage=true',
+  },
+  ...Object.entries({
+    'is deleted': (pool: Rollout) => (pool.otherNodes = []),
+    'loses its role': joins('pod', { ...notReady, ...labelled({ [marks.controlPlane]: null }) }),
+  }).map(([what, happens]): Story => ({
+    title: `two etcd members still wait after a dead third ${what}`,
+    notFor: 'twoEtcdMembers',
+    size: 2,
+    steps: [
+      [inTurn(members('pod', first, second), joins('pod', notReady)), '→ waiting: 1 CONTROL_PLANE'],
+      [happens, stopped],
+      [joins('pod'), '1 2 → done'],
+    ],
+    says: 'remove its etcd member',
+  })),
+  {
+    title: 'two etcd members keep no zone waiting, and no node that runs only the API server',
+    notFor: 'twoEtcdMembers',
+    policy: { order: 'zone-by-zone' },
+    steps: [
+      [inTurn(members('role', first, second), changes(third, labelled({ ...controlPlane, [marks.zone]: 'z' }))), `3 ${stopped}`],
+      [joins('role'), '1 2 → done'],
+    ],
+  },
+  {
+    title: 'one etcd member needs no agreement',
+    size: 2,
+    steps: [[inTurn(members('role', first), changes(second, labelled(controlPlane))), '1 2 → done']],
+  },
+  {
+    title: 'nor do two control plane nodes with an external database',
+    size: 2,
+    steps: [
+      [
+        (pool) => {
+          for (const name of [first, second]) pool.change(name, labelled(controlPlane));
+          pool.pods = [mirrorPod('kube-apiserver', first), mirrorPod('kube-apiserver', second)];
+        },
+        '1 2 → done',
+      ],
+    ],
+  },
+];
