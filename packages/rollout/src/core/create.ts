@@ -38,7 +38,15 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     silenceOn: silenceIn(pool),
     disruptions: driver.disruptions,
     away: lazy(() => awayNodes(rollout)),
-    controlPlane: lazy(() => controlPlaneOf(pool.nodes, pool.cluster, pool.slots.keys(), now)),
+    controlPlane: lazy(() =>
+      controlPlaneOf(
+        pool.nodes,
+        pool.cluster,
+        pool.slots.keys(),
+        now,
+        !driver.statesKubernetesVersion && typeof policy.order !== 'function',
+      ),
+    ),
     updatesAround: lazy(() => updatesAround(pool)),
     obstacleOf: memoized((each) => obstacleOf(rollout, each)),
     mayTry: lazy(() => mayTry(rollout)),

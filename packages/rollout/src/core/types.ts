@@ -87,6 +87,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   followTargets(rules: Rules): Targets;
   /** Its record holds the policy and the whole progress, whatever the policy needs. */
   readonly recordsAll?: boolean;
+  /** The pool states a Kubernetes version, which the control plane has to get first. */
+  readonly statesKubernetesVersion?: boolean;
   /** Whether the node runs what its agent would apply. `stale`: that may still be the configuration of the former target. */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
   readonly removalOf: NonNullable<StartInput['removalOf']>;
@@ -176,6 +178,8 @@ export interface ControlPlaneNode {
   readonly isDraining?: boolean;
   /** The other etcd member, if there are only two and no person has agreed that this one goes down. */
   readonly onlyEtcdPeer?: string | undefined;
+  /** It is the only control plane node, and the workers of its pool go first. */
+  readonly goesLast?: boolean | undefined;
 }
 
 /** Those of all pools, sorted by name. */

@@ -114,7 +114,10 @@ export const blockerCodes = {
   ),
   DRAIN_IMPOSSIBLE: person('the drain cannot end, or it or one like it was given up', 'check the workload of the pod that is named'),
   BUDGET_IN_USE: wait('a disruption budget of its pods has no room now, or its drain is tried last', 'wait for its other pods to be ready'),
-  CONTROL_PLANE: wait('another control plane node is away, is not healthy or goes first', 'control plane nodes are updated one at a time'),
+  CONTROL_PLANE: wait(
+    'another control plane node is away, is not healthy or goes first, or the workers go before the only one',
+    'control plane nodes are updated one at a time',
+  ),
   TWO_ETCD_MEMBERS: is(
     ['urgent'],
     person('the node is one of only two etcd members, so its update would stop etcd', 'add a third member, or accept the outage'),

@@ -120,9 +120,9 @@ function startingPoint(input: ForecastInput, now: string) {
   const controlPlane =
     input.controlPlane &&
     new Map(
-      [...input.controlPlane].map(([name, { trouble, onlyEtcdPeer }]) => [
+      [...input.controlPlane].map(([name, { trouble, onlyEtcdPeer, goesLast }]) => [
         name,
-        { trouble: trouble?.isLasting === true && !recovers(name) ? trouble : undefined, onlyEtcdPeer },
+        { trouble: trouble?.isLasting === true && !recovers(name) ? trouble : undefined, onlyEtcdPeer, goesLast },
       ]),
     );
   return {

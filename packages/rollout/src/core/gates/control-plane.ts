@@ -33,12 +33,14 @@ const lost = lasting('was lost in an update', 'bring it back, or replace its etc
  * The control plane nodes that a driver sees, each with what keeps it from serving. Undefined if the pool has none.
  *
  * @param slots the pool's nodes that have a slot in its record
+ * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers go first
  */
 export function controlPlaneOf(
   members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
   { nodes, otherNodes = [], pods = [], otherPods = [], awayElsewhere = [], otherRecords = [], heartbeats }: ClusterFacts,
   slots: Iterable<string>,
   now: string,
+  isOrderOpen: boolean,
 ): ControlPlane | undefined {
   if (!members.some(({ node }) => isControlPlaneNode(node))) return undefined;
   const byName = new Map([...otherNodes, ...nodes].filter(isControlPlaneNode).map((node) => [nameOf(node), node]));
@@ -50,6 +52,7 @@ export function controlPlaneOf(
   const expectedOf = expectations([...byName.values()], podsOn);
   const voters = etcdMembers([...byName.values()], podsOn, expectedOf);
   const manual = new Set(members.filter(isByPerson).map(({ node }) => nameOf(node)));
+  const goesLast = isOrderOpen && byName.size === 1;
 
   const found = new Map<string, ControlPlaneNode>([...tracked].map(([name, trouble]) => [name, { trouble }]));
   for (const [name, node] of byName) {
@@ -64,7 +67,7 @@ export function controlPlaneOf(
     const isAgreed = manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
     const isOneOfTwo = voters.length === 2 && voters.includes(name);
     const onlyEtcdPeer = isOneOfTwo && !isAgreed ? voters.find((other) => other !== name) : undefined;
-    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining, onlyEtcdPeer });
+    found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining, onlyEtcdPeer, goesLast });
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

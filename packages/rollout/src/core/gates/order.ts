@@ -1,10 +1,12 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { nameOf, zoneOf } from '../../objects/helpers.js';
-import { minute } from '../../objects/time.js';
+import { blocked } from '../../objects/blocker.js';
+import { nameOf, own, zoneOf } from '../../objects/helpers.js';
+import { minute, timestamp } from '../../objects/time.js';
 import { type CandidateView, settingOf } from '../../policy/policy.js';
 import { automatic, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import type { RolloutProgress } from '../record/progress.js';
+import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { isAnnounced } from './calls/hooks.js';
 import { markedPod } from './pod-marks.js';
@@ -58,12 +60,48 @@ function balanceZones(candidates: readonly CandidateView[]): readonly CandidateV
 /** Whether the node still has a version that the pool has left in the middle of its rollout. */
 export const isLeftBehind = ({ tracks }: Observation, node: Node): boolean => tracks.get(nameOf(node))?.state === 'waiting';
 
+const goesLast = ({ controlPlane }: StartContext, name: string): boolean => controlPlane?.get(name)?.goesLast === true;
+
+/**
+ * Why the only control plane node waits: a version that breaks it would also end every means of repair (kairos#4108). It does not wait for
+ * workers that cannot start, nor once its own turn has begun or it needs a repair.
+ *
+ * @param canStart whether a waiting worker could start as soon as there is room
+ * @param turns the nodes that are closed to new pods
+ */
+export function workersFirst(seen: Observation, node: Node, canStart: () => boolean, turns: ReadonlyMap<string, unknown>) {
+  const { context, progress, tracks } = seen;
+  const name = nameOf(node);
+  if (!goesLast(context, name) || isAnnounced(context, name) || turns.has(name)) return undefined;
+  if (tracks.has(name) || own(progress.ill, name) !== undefined) return undefined;
+  const wait = (help: string, until?: string) =>
+    blocked('CONTROL_PLANE', `${name} is the only control plane node, so workers go first`, { help, until }) as unknown as BlockerOfPolicy;
+  const workers = context.nodes.filter((each) => each.name !== name);
+  if (workers.some(({ state }) => state === 'updating') || canStart()) return wait('it starts when no worker can');
+  const hasWorkerPassed = [...seen.updated.map((each) => each.name), ...progress.lastWave].some((each) => each !== name);
+  if (hasWorkerPassed) return undefined;
+  if (workers.some(({ state }) => state === 'failed')) return wait('retry the worker that has failed, or set it aside');
+  // The agents of a standing pool answer one by one, so a worker's request may be on its way.
+  const end = (waitingSince(node) ?? 0) + together;
+  const isEarly = context.time < end && end <= context.time + together;
+  const mayAsk = isEarly && context.members?.some((each) => each.name !== name && each.phase === 'Idle') === true;
+  return mayAsk ? wait('it waits a moment for their agents to answer', timestamp(end)) : undefined;
+}
+
 /** A zone keeps its turn until all its nodes are done, failed or held. */
-export function currentZone({ policy, nodes }: StartContext, { zone }: RolloutProgress, waiting: () => readonly RolloutNode[]) {
+export function currentZone(context: StartContext, { zone }: RolloutProgress, waiting: () => readonly RolloutNode[]) {
+  const { policy, nodes } = context;
   if (policy.order !== 'zone-by-zone') return undefined;
   const updating = automatic(nodes).filter(({ state }) => state === 'updating');
-  const zones = [...new Set((updating.length > 0 ? updating : waiting()).map(({ node }) => zoneOf(node)))];
+  const next = updating.length > 0 ? updating : withoutLast(context, waiting());
+  const zones = [...new Set(next.map(({ node }) => zoneOf(node)))];
   return zone !== undefined && zones.includes(zone) ? zone : zones.sort()[0];
+}
+
+/** The only control plane node does not give its zone a turn while a worker can start. */
+function withoutLast(context: StartContext, waiting: readonly RolloutNode[]): readonly RolloutNode[] {
+  const others = waiting.filter(({ name }) => !goesLast(context, name));
+  return others.length < waiting.length && others.some(({ node }) => !context.isBlocked?.(node)) ? others : waiting;
 }
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */

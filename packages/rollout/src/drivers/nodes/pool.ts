@@ -219,6 +219,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },
         isStanding: true,
+        statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
         followTargets: () => ({
           progress: record?.progress,
           memory,
