@@ -15,7 +15,7 @@ import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './c
 import { controlPlaneGate, goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
 import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
-import { currentZone, inTurn, isLeftBehind } from './order.js';
+import { currentZone, inTurn, isLeftBehind, workersFirst } from './order.js';
 import { podHoldStart } from './pod-marks.js';
 import { illNodes, missingCanaries, outsideWindow, roomOfPolicy, stoppedByFailures, tooManyFailures } from './policy.js';
 import { canaryPlaces, stageFirst } from './staging.js';
@@ -72,6 +72,7 @@ export const stages: readonly Stage[] = [
   neighbours,
   podMarks,
   windows,
+  soleControlPlane,
   restarts,
   pick,
   staging,
@@ -209,6 +210,17 @@ function windows(queue: Queue, { context, progress }: Observation) {
     blocker: found.blocker,
     lateSince: (started: number) => found.lateSince(room, started),
   };
+}
+
+function soleControlPlane(queue: Queue, seen: Observation) {
+  const { controlPlane, isBlocked, admit = (all) => all } = seen.context;
+  if (controlPlane?.size !== 1) return {};
+  const workers = eligible(queue).filter(({ name, node }) => !controlPlane.has(name) && !isBlocked?.(node) && !queue.late.has(name));
+  const canStart = (): boolean => {
+    const [first] = admit(workers.map(({ node }) => node));
+    return first !== undefined;
+  };
+  return sift(queue, (node) => workersFirst(seen, node, canStart, queue.turns));
 }
 
 /** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
