@@ -11,8 +11,10 @@ export interface PoolFacts extends Moment {
   /** Milliseconds since the epoch. */
   readonly now: number;
   readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'> & Partial<Timeouts>;
-  /** Read only if `needsNode`. */
+  /** Read only if `needsNode` or `looksAtNode`. */
   readonly node?: Node | undefined;
+  /** That look has failed, so an absent `node` says nothing. */
+  readonly isNodeUnread?: boolean;
   /** One for each pool that the node obeys. Read only between runs. */
   readonly duties?: readonly Duty[];
   /** Node and pools come from consistent reads that were made for this decision. */
@@ -83,6 +85,10 @@ export const needsNode = ({ run, command }: PoolJournal, bootID: string): boolea
   (run === undefined ||
     ['record', 'report'].includes(run.step) ||
     (run.step === 'reboot' && run.asksToReboot === true && run.bootID === bootID));
+
+/** Before `apply` and before a reboot, a run reads the Node if it can. */
+export const looksAtNode = ({ run, command }: PoolJournal, bootID: string): boolean =>
+  command === undefined && run?.bootID === bootID && ['apply', 'resume', 'reboot'].includes(run.step);
 
 /** The journal with a command that is about to start. */
 export function withCommand({ journal, bootID, since, now }: PoolFacts, name: 'prepare' | 'apply', work: Work): PoolJournal {

@@ -5,7 +5,7 @@ import { exists, readText } from '../journal/files.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandResult, CommandRunner, Ports } from '../ports.js';
 import { type Problem, ProblemError } from '../problems/problem.js';
-import { type KubeletSigns, needsNode, type PoolFacts } from './facts.js';
+import { type KubeletSigns, looksAtNode, needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
 import { isJudged, wasKilled } from './run.js';
 import { minute, workOf } from './work.js';
@@ -58,7 +58,7 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
   const { ports, timeouts } = agent;
   const bootID = await ports.host.bootID();
   return {
-    ...(needsNode(journal, bootID) && (await readCluster(journal, memory, agent))),
+    ...(needsNode(journal, bootID) ? await readCluster(journal, memory, agent) : looksAtNode(journal, bootID) && (await tryNode(ports))),
     command: journal.command && (await lookAt(journal.command, memory.ended, bootID, ports)),
     isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await isRebootRequired(ports)),
     isGoingDown: journal.run !== undefined && isJudged(journal.run) && (await isGoingDown(ports)),
@@ -72,6 +72,12 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
     now: ports.clock.now(),
   };
 }
+
+const tryNode = ({ api }: PoolPorts): Promise<Partial<PoolFacts>> =>
+  api.getNode().then(
+    (node) => ({ node }),
+    () => ({ isNodeUnread: true }),
+  );
 
 /** Debian and Ubuntu write the first file, and SUSE the second. */
 const isRebootRequired = async ({ files }: PoolPorts): Promise<boolean> =>

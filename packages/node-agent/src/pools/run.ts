@@ -1,8 +1,8 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { readiness } from '@gardener-inplace/node-state/agent';
-import { dueAtEnd, endPatch, isStanding, recordPatch, showsAttempt } from '@gardener-inplace/node-state/internal';
-import { readMarks } from '@gardener-inplace/node-state/marks';
+import { dueAtEnd, endPatch, recordPatch, showsAttempt } from '@gardener-inplace/node-state/internal';
+import { isWithdrawn, readPatience, withdrawnCause } from '../decide/withdrawn.js';
 import { precondition, withNotes } from '../notes.js';
 import type { CommandResult } from '../ports.js';
 import type { FailureCodeOf } from '../problems/failure-codes.js';
@@ -71,7 +71,17 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   }
   const isDue = request === undefined || (request.error !== undefined && since - request.since >= polls.rebootAgain * timeouts.poll);
   if (!isDue) return wait(timeouts.poll);
-  return run.asksToReboot === true ? askToReboot(facts, run) : { do: 'reboot' };
+  return run.asksToReboot === true ? askToReboot(facts, run) : (unlessDrained(facts, run, notRebooted) ?? { do: 'reboot' });
+}
+
+const notRebooted: PoolFailure = `NOT_REBOOTED: ${withdrawnCause} before its reboot; retry to finish the update`;
+const notApplied: PoolFailure = `APPLY_FAILED: apply was not started, because ${withdrawnCause}; retry to finish the update`;
+
+/** What to do instead of a step that needs a drained node. Undefined if the step may go ahead. */
+function unlessDrained(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction | undefined {
+  const { node, isNodeUnread, since, timeouts } = facts;
+  if (isNodeUnread === true) return since - run.since < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
+  return isWithdrawn(node, run.order) ? fail(facts, run, failure) : undefined;
 }
 
 function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
@@ -85,8 +95,7 @@ function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
 function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, hasAsked } = facts;
   if (node === undefined) return wait(Infinity);
-  if (!isStanding(node, run.order) || !readMarks(node).cordoned)
-    return fail(facts, run, 'NOT_REBOOTED: the node was given back or uncordoned while it waited to reboot; retry to finish the update');
+  if (isWithdrawn(node, run.order)) return fail(facts, run, notRebooted);
   const answer = node.metadata?.annotations?.[marks.reboot];
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
   if (answer !== 'ask' && hasAsked === true) return wait(10_000);
@@ -141,6 +150,8 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
       run,
       `${prefixes[name]}_INTERRUPTED: a signal or a reboot ended ${name} ${mostStarts} times; check the host, then retry`,
     );
+  const instead = name === 'apply' ? unlessDrained(facts, run, notApplied) : undefined;
+  if (instead !== undefined) return instead;
   const started = { ...at(facts, run, name), changedOn: facts.bootID, starts: { ...starts, [name]: starts[name] + 1 } };
   return save({ ...withCommand(facts, name, work), run: started });
 }

@@ -6,7 +6,7 @@ const inPools = (meaning: string) => ({ mode: 'pool', meaning }) as const;
 export const failureCodes = {
   KUBELET_UNHEALTHY: { mode: 'both', meaning: 'The kubelet does not stay up, shows no life, or reports old versions' },
   PREPARE_FAILED: inPools('`prepare` failed or timed out'),
-  APPLY_FAILED: inPools('`apply` failed or timed out'),
+  APPLY_FAILED: inPools('`apply` failed or timed out, or the node was no longer drained'),
   PREPARE_INTERRUPTED: inPools('A signal or a reboot ended `prepare` three times'),
   APPLY_INTERRUPTED: inPools('A signal or a reboot ended `apply` three times'),
   NOT_REBOOTED: inPools('No reboot or scheduled shutdown came in time, or before an uncordon'),

@@ -1,4 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
+import { controllerOf } from '@gardener-inplace/api/helpers';
+import { isWithdrawn } from '../decide/withdrawn.js';
 import type { PodReference } from '../ports.js';
 import { done, type Step } from './step.js';
 
@@ -17,8 +19,11 @@ export const podsToRestart = (pods: readonly Pod[]): readonly PodReference[] =>
 export const listPods: Step = {
   name: 'list-pods',
   isNeeded: ({ order }) => order !== undefined,
-  carryOut: async ({ ports, record }) => {
-    await record({ pods: podsToRestart(await ports.api.listPods()) });
+  carryOut: async ({ ports, run, record }) => {
+    const pods = await ports.api.listPods();
+    // The Node is read last. If it is no longer drained, applications may have pods on it, and no budget protects them from a deletion.
+    const isInUse = isWithdrawn(await ports.api.getNode(), run().order!);
+    await record({ pods: podsToRestart(isInUse ? pods.filter((pod) => controllerOf(pod)?.kind === 'DaemonSet') : pods) });
     return done;
   },
 };

@@ -2,6 +2,7 @@ import { osUpdateOf } from '@gardener-inplace/api';
 import { readRunningOs } from '../agent/running-system.js';
 import { classifyCommand, describeCommandFailure } from '../decide/command-output.js';
 import { decideOsUpdate, type OsUpdateFacts } from '../decide/os-update.js';
+import { isWithdrawn, readPatience, withdrawnCause } from '../decide/withdrawn.js';
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import { monotonic } from '../monotonic.js';
 import { osVersionOf } from '../plan/os-version.js';
@@ -85,6 +86,7 @@ async function runCommand(context: StepContext, { bootID, version, wanted, hasBe
   const { ports, settings, signal, config } = context;
   const update = osUpdateOf(config).value;
   if (update === undefined || update.command === '') return failed('OS_UPDATE_FAILED', 'the config names no OS update command');
+  if (await hasLostOrder(context)) return failed('OS_UPDATE_FAILED', `the OS update command was not started, because ${withdrawnCause}`);
   const before = context.run().osUpdate;
   const knownRuns = (before?.knownRuns ?? 0) + Number(before?.state === 'retriable' || hasBegun === false);
   await note(context, bootID, { state: 'running', knownRuns });
@@ -97,6 +99,22 @@ async function runCommand(context: StepContext, { bootID, version, wanted, hasBe
   // The boot stays that of the start: one that the command itself brought about is another.
   await note(context, bootID, endOf(result));
   return undefined;
+}
+
+/** The command reboots by itself, so this is the last chance to look. */
+async function hasLostOrder({ ports, settings: { timeouts }, signal, run }: StepContext): Promise<boolean> {
+  const { order } = run();
+  if (order === undefined) return false;
+  const end = monotonic(ports.clock) + readPatience(timeouts);
+  for (;;) {
+    try {
+      return isWithdrawn(await ports.api.getNode(), order);
+    } catch {
+      signal.throwIfAborted();
+      if (monotonic(ports.clock) >= end) return false;
+      await ports.clock.sleep(timeouts.poll, signal);
+    }
+  }
 }
 
 type Moment = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;

@@ -1,0 +1,15 @@
+// An update can take long, so both engines look at the Node again before a step that harms pods.
+import type { Node } from '@gardener-inplace/api';
+import type { Order } from '@gardener-inplace/node-state/agent';
+import { isStanding } from '@gardener-inplace/node-state/internal';
+import { readMarks } from '@gardener-inplace/node-state/marks';
+import type { Timeouts } from '../settings.js';
+
+/** Whether pods may have come since the drain. None is scheduled to a Node that does not exist, and a reboot may be what registers it. */
+export const isWithdrawn = (node: Node | undefined, order: Order): boolean =>
+  node !== undefined && !(isStanding(node, order) && readMarks(node).cordoned);
+
+export const withdrawnCause = 'the node was given back, uncordoned or registered again';
+
+/** How long to try to read the Node, in milliseconds. Then the update goes on: its next step may be what brings the API server back. */
+export const readPatience = ({ poll, reboot }: Pick<Timeouts, 'poll' | 'reboot'>): number => Math.min(30 * poll, reboot / 2);
