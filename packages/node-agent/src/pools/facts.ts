@@ -33,6 +33,8 @@ export interface PoolFacts extends Moment {
   readonly rebootRequest?: { readonly since: number; readonly first: number; readonly error?: string } | undefined;
   /** This process has asked whether it may reboot, and has followed the Node since. */
   readonly hasAsked?: boolean | undefined;
+  /** When it did, on the monotonic clock. */
+  readonly askedAt?: number | undefined;
 }
 
 export interface Answer {

@@ -49,6 +49,7 @@ export interface PoolMemory {
   answers: PoolFacts['answers'];
   rebootRequest?: PoolFacts['rebootRequest'];
   hasAsked?: boolean;
+  askedAt?: number;
   /** When the Node was last read, on the monotonic clock. */
   readAt?: number;
 }
@@ -65,6 +66,7 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
     answers: memory.answers,
     rebootRequest: memory.rebootRequest,
     hasAsked: memory.hasAsked,
+    askedAt: memory.askedAt,
     journal,
     timeouts,
     bootID,

@@ -1,3 +1,4 @@
+import { marks } from '@gardener-inplace/api';
 import { createNotifier } from '../agent/notifier.js';
 import { linkedSignal } from '../linked-signal.js';
 import { monotonic } from '../monotonic.js';
@@ -8,6 +9,7 @@ import type { PoolAction, PoolFacts } from './facts.js';
 import { type OpenJournal, openPoolJournal, type PoolJournal } from './journal.js';
 import { decidePoolAction } from './next.js';
 import { observe, type PoolAgent, type PoolMemory } from './observe.js';
+import { isUnanswered } from './run.js';
 import { poolOf, quoted, reportOf, requestOf } from './work.js';
 
 /** Obeys the InPlacePools that select the node, until the signal aborts. After a crash it resumes from its journal. */
@@ -27,6 +29,7 @@ export async function runPoolAgent(options: PoolAgent): Promise<void> {
         if (journal === undefined) await ports.questions.stop(questionId(agent));
         journal ??= await openPoolJournal(ports);
         const facts = await observe(journal.current(), memory, agent);
+        showSilence(facts, ports);
         pause = await carryOut(decidePoolAction(facts), facts, journal, memory, agent);
         failures = 0;
         ports.problems?.clear('reconcile');
@@ -63,6 +66,7 @@ async function carryOut(action: PoolAction, facts: PoolFacts, journal: OpenJourn
       memory.read = 'node';
       if ((await ports.api.patchNode(action.body)) === undefined) return timeouts.poll / 10;
       memory.hasAsked = action.asksToReboot === true;
+      if (memory.hasAsked) memory.askedAt = facts.since;
       break;
     case 'ask': {
       const result = await run(ports.questions, requestOf(action.work, 'upToDate', questionId(agent)), agent);
@@ -103,6 +107,13 @@ function showRefusal({ rebootRequest }: PoolMemory, { problems, logger }: PoolAg
   logger.error({ detail }, 'the host refused to reboot; will retry');
   const help = 'end what blocks it; "systemd-inhibit --list" on the node names the inhibitors';
   problems?.report('reboot', new ProblemError({ code: 'REBOOT_REFUSED', place: 'systemd', detail, help }));
+}
+
+function showSilence(facts: PoolFacts, { problems }: PoolAgent['ports']): void {
+  if (!isUnanswered(facts)) return problems?.clear('reboot-request');
+  const detail = 'no controller has answered the request to reboot: it is not running, or is too old to check the control plane';
+  const help = `start or upgrade the controller, or make sure that etcd can spare this node and remove its annotation ${marks.reboot}`;
+  problems?.report('reboot-request', new ProblemError({ code: 'REBOOT_UNANSWERED', place: 'controller', detail, help }));
 }
 
 /** Forgets what the new journal has made stale, and runs the command that it announces. */

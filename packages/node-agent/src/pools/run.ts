@@ -17,7 +17,7 @@ import { describeEnd, poolOf } from './work.js';
 const mostStarts = 3;
 
 /** In units of `timeouts.poll`, which is a second by default. */
-const polls = { askAgain: 5, settle: 30, settleAfterBoot: 120, rebootAgain: 30, shutdown: 30, network: 10 };
+const polls = { askAgain: 5, settle: 30, settleAfterBoot: 120, rebootAgain: 30, shutdown: 30, network: 10, answer: 300 };
 
 const at = ({ bootID, since }: PoolFacts, run: PoolRun, step: PoolRun['step']): PoolRun => ({ ...run, step, bootID, since });
 
@@ -98,12 +98,30 @@ function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   if (isWithdrawn(node, run.order)) return fail(facts, run, notRebooted);
   const answer = node.metadata?.annotations?.[marks.reboot];
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
+  // The controller has given up on the update without seeing the request. Ending the run says why, and lets an installer replace the agent.
+  if (isUnanswered(facts) && readiness(node).result === 'failed') return fail(facts, run, unanswered);
   if (answer !== 'ask' && hasAsked === true) return wait(10_000);
   return { do: 'patch', body: withNotes(precondition(node), { [marks.reboot]: 'asked' }), asksToReboot: true };
 }
 
+const unanswered: PoolFailure =
+  'NOT_REBOOTED: no controller answered the request to reboot, and an older one cannot; make sure that the other control plane nodes are healthy and that etcd can spare this one, then retry';
+
+/** A controller that knows the request acknowledges it within seconds, even if it does not agree. */
+export const isUnanswered = ({ node, journal, hasAsked, askedAt = Infinity, since, timeouts }: PoolFacts): boolean =>
+  journal.run?.step === 'reboot' &&
+  hasAsked === true &&
+  node?.metadata?.annotations?.[marks.reboot] === 'asked' &&
+  since - askedAt >= polls.answer * timeouts.poll;
+
+/** A controller that checks the control plane resets the annotation with each order. An older one leaves that of an earlier run. */
+function saysToAsk({ metadata }: Node): boolean {
+  const note = metadata?.annotations?.[marks.reboot];
+  return note !== undefined && !/^(?:asked$|agreed$|seen )/.test(note);
+}
+
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
-  const asksToReboot = node.metadata?.annotations?.[marks.reboot] !== undefined;
+  const asksToReboot = saysToAsk(node);
   if (showsAttempt(node, run.order)) return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
   const body = readiness(node).result === undefined ? recordPatch(node, run.order) : undefined;
   return body === undefined ? save({ ...facts.journal, run: undefined }) : { do: 'patch', body };

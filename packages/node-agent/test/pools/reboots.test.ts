@@ -77,3 +77,42 @@ describe('an order that says to ask before the reboot', () => {
     expect([host.result(), noteOf(host)]).toEqual(['successful', 'ask']);
   });
 });
+
+describe('under a controller that does not know the request', () => {
+  const codesOf = (host: Host) => host.problems.current().map(({ code }) => code);
+  const overdue = (host: Host): void =>
+    host.change((node) => ({
+      ...node,
+      metadata: { ...node.metadata, labels: { ...node.metadata?.labels, [marks.updateFailed]: 'true' } },
+    }));
+  const seen = write('seen 2026-01-01T00:01:00Z');
+
+  it.each<[string, Parameters<typeof play>[1], string, readonly string[]]>([
+    ['the agent says what it waits for', {}, 'apply', ['REBOOT_UNANSWERED']],
+    ['it says nothing once a controller has seen the request', { 10: seen }, 'apply', []],
+    ['it reboots once a newer controller agrees', { 10: agree }, 'apply reboot', []],
+  ])('%s', async (_, script, done, codes) => {
+    const host = orderedHost();
+    await play(host, script);
+    expect([host.done.join(' '), codesOf(host)]).toEqual([done, codes]);
+  });
+
+  it('an overdue update ends with the reason, and without a reboot', async () => {
+    const host = orderedHost();
+    await play(host, { 20: overdue });
+    expect([host.done, host.result(), codesOf(host)]).toEqual([['apply'], expect.stringMatching(/^NOT_REBOOTED: no controller/), []]);
+  });
+
+  it('an overdue update whose request was seen still waits for the agreement', async () => {
+    const host = orderedHost();
+    await play(host, { 1: seen, 20: overdue, 40: write('agreed') });
+    expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
+  });
+
+  it.each(['asked', 'seen 2026-01-01T00:01:00Z', 'agreed'])('its next order does not wait for the leftover %j', async (note) => {
+    const host = orderedHost();
+    write(note)(host);
+    await host.pass(2);
+    expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
+  });
+});
