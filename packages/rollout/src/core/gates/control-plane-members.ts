@@ -35,11 +35,13 @@ export function expectations(members: readonly Node[], podsOn: PodsOn): (node: N
   return (node) => shown.filter((each) => (each === 'kube-apiserver' ? rolesOf(node) !== etcdRole : runsEtcd(node)));
 }
 
-/** The names of the nodes that show etcd, or should: a mirror pod is missing for a moment whenever its manifest changes. */
-export function etcdMembers(members: readonly Node[], podsOn: PodsOn, expectedOf: (node: Node) => Signs): readonly string[] {
-  const isMember = (node: Node): boolean =>
-    rolesOf(node).includes(etcdRole) || [...signsOf(node, podsOn), ...expectedOf(node)].some((each) => each === 'etcd' || each === voter);
-  return members.filter(isMember).map(nameOf);
+const isEtcd = (sign: string | undefined): boolean => sign === 'etcd' || sign === voter;
+
+/** The names of the nodes that show etcd, if they are exactly two. A third that should counts too: its pod may be missing for a moment. */
+export function etcdPair(members: readonly Node[], podsOn: PodsOn, expectedOf: (node: Node) => Signs): readonly string[] {
+  const showing = members.filter((node) => rolesOf(node).includes(etcdRole) || signsOf(node, podsOn).some(isEtcd));
+  const hasThird = members.some((node) => !showing.includes(node) && expectedOf(node).some(isEtcd));
+  return showing.length === 2 && !hasThird ? showing.map(nameOf) : [];
 }
 
 export function troubleOfMember(node: Node, pods: readonly Pod[], expected: Signs): ControlPlaneNode['trouble'] {

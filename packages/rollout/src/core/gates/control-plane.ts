@@ -16,7 +16,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type { ClusterFacts, ControlPlane, ControlPlaneNode, RolloutContext, StartContext } from '../types.js';
-import { componentOf, etcdMembers, expectations, removalAdvice, troubleOfMember } from './control-plane-members.js';
+import { componentOf, etcdPair, expectations, removalAdvice, troubleOfMember } from './control-plane-members.js';
 
 type Trouble = NonNullable<ControlPlaneNode['trouble']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
@@ -50,7 +50,7 @@ export function controlPlaneOf(
   const tracked = troubleOfTracks(tracks, (name) => byName.has(name));
   const podsOn = indexPods([...pods, ...otherPods].filter((pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined));
   const expectedOf = expectations([...byName.values()], podsOn);
-  const voters = etcdMembers([...byName.values()], podsOn, expectedOf);
+  const pair = etcdPair([...byName.values()], podsOn, expectedOf);
   const manual = new Set(members.filter(isByPerson).map(({ node }) => nameOf(node)));
   const goesLast = isOrderOpen && byName.size === 1;
 
@@ -65,8 +65,7 @@ export function controlPlaneOf(
     const isDraining = phase === 'Draining' && isReady(node);
     // In a manual pool no node starts until a person has selected it.
     const isAgreed = manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
-    const isOneOfTwo = voters.length === 2 && voters.includes(name);
-    const onlyEtcdPeer = isOneOfTwo && !isAgreed ? voters.find((other) => other !== name) : undefined;
+    const onlyEtcdPeer = pair.includes(name) && !isAgreed ? pair.find((other) => other !== name) : undefined;
     found.set(name, { trouble, isSelected, isGranted: taken.has(name) && !holdsSlot(phase), isDraining, onlyEtcdPeer, goesLast });
   }
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
