@@ -2,7 +2,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { controlPlane, mirrorPod } from '../support/builders.js';
-import { changes, inTurn, type Story } from './story.js';
+import { changes, fails, inTurn, type Story } from './story.js';
 import { first, notReady, ready, type Rollout, second, third } from './world.js';
 
 const etcdRole = { 'node-role.kubernetes.io/etcd': 'true' };
@@ -33,6 +33,10 @@ export const joins =
     const node = mergePatch({ metadata: { name: 'cp' }, status: { conditions: [ready] } }, signs[sign](pool, 'cp'));
     pool.otherNodes = [mergePatch(node, patch) as Node];
   };
+
+const sole = changes(first, labelled(controlPlane));
+const held = (name: string, hold: string | null = '{}') =>
+  changes(name, { metadata: { annotations: { 'inplace.gardener.cloud/hold': hold } } });
 
 const stopped = '→ stopped by TWO_ETCD_MEMBERS';
 
@@ -95,6 +99,44 @@ export const controlPlanes: readonly Story[] = [
         },
         '1 2 → done',
       ],
+    ],
+  },
+  ...(
+    [
+      ['by default', {}, '2 3 1'],
+      ['with room for all', { maxUnavailable: 3 }, '2+3 1'],
+      ['with a canary', { canary: 1, soak: '0s', maxUnavailable: 3 }, '2 3 1'],
+    ] as const
+  ).map(([how, policy, order]): Story => ({
+    title: `the only control plane node goes after the workers ${how}`,
+    notFor: 'schedule',
+    policy,
+    steps: [[sole, `${order} → done`]],
+  })),
+  {
+    title: 'the only control plane node goes last although its zone is the first',
+    notFor: 'schedule',
+    policy: { order: 'zone-by-zone' },
+    steps: [[inTurn(sole, changes(first, labelled({ [marks.zone]: '0' }))), '2 3 1 → done']],
+  },
+  {
+    title: 'the only control plane node does not wait for workers that are held or down',
+    notFor: 'schedule',
+    policy: { maxUnavailable: 2 },
+    steps: [
+      [inTurn(sole, held(second), changes(third, notReady)), '1 → waiting: 2 HELD'],
+      [inTurn(held(second, null), changes(third, { status: { conditions: [ready] } })), '2+3 → done'],
+    ],
+  },
+  { title: 'the only control plane node needs no workers', size: 1, steps: [[sole, '1 → done']] },
+  {
+    title: 'the only control plane node does not get a version that has failed on the only worker',
+    notFor: 'schedule',
+    size: 2,
+    policy: { maxUnavailable: 2 },
+    steps: [
+      [inTurn(sole, fails(second)), '2 → stopped by FAILED'],
+      [(pool) => pool.retry(second), '1 → done'],
     ],
   },
 ];

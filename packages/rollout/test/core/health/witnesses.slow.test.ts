@@ -136,12 +136,13 @@ describe.each(automatic)('with a canary, %s', (kind) => {
 
   it('a control plane node is no canary for workers', () => {
     const pool = kinds[kind](policy, 4).change(first, { metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } } });
+    pool.otherNodes = [{ metadata: { name: 'peer', labels: { 'node-role.kubernetes.io/master': '' } }, status: pool.node(first).status! }];
     expect([pool.update(first), pool.after(10), pool.update(second), pool.after(9), pool.after(1)]).toEqual([1, 2, 2, 2, 4]);
   });
 
   it('in a pool of control plane nodes, they try each other', () => {
     const pool = kinds[kind](policy, 2);
-    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': '' } } });
+    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
     pool.pods = [app('web', second)];
     pool.update(first);
     pool.after(10);
@@ -150,7 +151,7 @@ describe.each(automatic)('with a canary, %s', (kind) => {
 
   it("the trial of a control plane node does not stand for the workers'", () => {
     const pool = kinds[kind](policy, 6);
-    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': '' } } });
+    for (const name of [first, second]) pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
     pool.pods = [app('dns', second), app('web', fourth)];
     pool.update(first);
     pool.after(10);
