@@ -108,7 +108,10 @@ function startingPoint(input: ForecastInput, now: string) {
   );
   // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
-  const recovered = { workloads: [], ill: undefined, failedWorkloads: undefined, failedTrials: undefined };
+  // A verdict outlasts its pods, so only a fix is assumed to end it.
+  const mayBeFixed = (name: string): boolean => (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
+  const failedWorkloads = seen.standing.filter((each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed));
+  const recovered = { workloads: [], ill: undefined, failedWorkloads, failedTrials: undefined };
   const progress = { ...seen.progress, ...soak, ...recovered, hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
