@@ -164,7 +164,7 @@ function illnesses(queue: Queue, seen: Observation) {
   return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen)) };
 }
 
-/** A node that has a workload which stands against the version is drained alone. It is not updated, so it waits for no soak. */
+/** A node is drained alone to try a workload. It is not updated, so it waits neither for a verdict nor for a soak. */
 function retrial({ nodes, free, room }: Queue, seen: Observation) {
   const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;
   if (isTrial === undefined || stoppedByFailures(seen) !== undefined) return {};

@@ -16,7 +16,7 @@ import { closingTimes } from './closing.js';
 import { policyBlocker } from './gates.js';
 import { nextNodes } from './next-nodes.js';
 import { firstVerdict, missingCanaries, pauseBetweenWaves, proofBlocker, trialRunning } from './policy.js';
-import { alarmOf, standingVerdict, takesFix, verdictTimes } from './version-verdict.js';
+import { alarmOf, standingVerdict, verdictTimes } from './version-verdict.js';
 import { graceOn, windowWarnings } from './window.js';
 
 export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
@@ -83,7 +83,7 @@ export function decideStarts(given: StartContext): Starts {
     seen,
     { ...observed, ...stored, ...next.stored, failedWorkloads, lateSince: next.lateSince(started.length) },
     started,
-    blocker?.code === 'PODS_NOT_READY',
+    { arePodsMissed: blocker?.code === 'PODS_NOT_READY', isRetrial: next.isRetrial === true },
   );
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const times = [...closingTimes(progress, context.time), ...verdictTimes(seen)];
@@ -168,7 +168,12 @@ function slotsOfVerdicts({ nodeNamed, missingCount = 0 }: StartContext, { verdic
   return found.filter((each) => each !== undefined && each.isWorking).length + Math.max(0, missing - missingCount);
 }
 
-function recordStarts(seen: Observation, progress: RolloutProgress, picked: readonly Track[], arePodsMissed: boolean): RolloutProgress {
+function recordStarts(
+  seen: Observation,
+  progress: RolloutProgress,
+  picked: readonly Track[],
+  { arePodsMissed, isRetrial }: Record<'arePodsMissed' | 'isRetrial', boolean>,
+): RolloutProgress {
   const { context, tracks } = seen;
   const { rules, policy, podsOn, pods = [], now } = context;
   const start = picked.map(({ name }) => name);
@@ -180,7 +185,7 @@ function recordStarts(seen: Observation, progress: RolloutProgress, picked: read
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
   const remembered = disturbed.length === 0 ? {} : seen.witnesses.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
-  const retried = seen.standing.length > 0 ? start.find((name) => !takesFix(seen, context.nodeNamed(name)!)) : undefined;
+  const retried = isRetrial ? start.find((name) => !isByPerson(context.nodeNamed(name)!)) : undefined;
   const ours = start.filter((name) => name !== retried && !isByPerson(context.nodeNamed(name)!));
   const workers = ours.filter((name) => !isControlPlaneNode(context.nodeNamed(name)!.node));
   const [isMissing, isOver] = [missingCanaries(context, progress) !== undefined, hasSoaked(progress, rules)];

@@ -9,7 +9,7 @@ import type { StartContext } from '../types.js';
 import type { Finding } from './illness.js';
 import { isActive, lastingNameOf, startupAllowance } from './pods.js';
 import { type Testimony, witnessKey, type Witnesses } from './witnesses.js';
-import { namedWorkloadOf, titleOf } from './workload-names.js';
+import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 
 /** A container without a readiness probe is ready between two crashes, so a workload has to run for this long. */
 export const calmMilliseconds = minute;
@@ -25,9 +25,6 @@ const isSighting = (finding: Finding): finding is Sighting => finding.wasWell ==
 
 /** A pod that is only slow has not failed yet. */
 export const isFailing = ({ hasError, stage }: Finding): boolean => hasError === true || stage === 'failed';
-
-export const isPodOf = (workload: FailedWorkload, pod: Pod | undefined): boolean =>
-  pod !== undefined && titleOf(namedWorkloadOf(pod)) === titleOf(workload);
 
 export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
 

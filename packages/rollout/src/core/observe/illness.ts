@@ -11,10 +11,11 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { followFailedWorkloads, isPodOf, standingOf } from './failed-workloads.js';
+import { followFailedWorkloads, standingOf } from './failed-workloads.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
 import { type Tracking, worseIn } from './tracks.js';
 import { belongsToNode, type Testimony } from './witnesses.js';
+import { isPodOf } from './workload-names.js';
 
 /** What is held against a recently updated node. Only the stage `failed` is an illness. */
 export interface Finding extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {

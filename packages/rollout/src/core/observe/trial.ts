@@ -1,5 +1,5 @@
 // A canary soaks nearly empty. So the next node with pods goes alone, and is updated only once those that have landed on updated nodes run.
-// A workload that stands against the version and has left the updated nodes is tried in the same way, but its node is given back.
+// A workload that stands against the version, or may, is tried in the same way, but its node is given back.
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { podsToDrain } from '../../drain/pods.js';
@@ -8,13 +8,14 @@ import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { outageOf } from '../gates/limit.js';
-import type { RolloutProgress, Trial } from '../record/progress.js';
+import { hasSoaked, type RolloutProgress, type Trial } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { isPodOf } from './failed-workloads.js';
 import type { Finding, Health } from './illness.js';
 import { drainStartOf } from './nodes.js';
-import { isActive, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
+import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
+import type { Tracking } from './tracks.js';
 import { belongsToNode, witnessKey } from './witnesses.js';
+import { isPodOf, type NamedWorkload, namedWorkloadOf } from './workload-names.js';
 
 /** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */
 const calmMilliseconds = 15_000;
@@ -58,16 +59,31 @@ export function dueTrial(context: StartContext, { trial, canaries }: RolloutProg
     witnessesOn(context, name).some((pod) => !tried().has(witnessKey(pod)));
 }
 
+/** The same for a trial that gives its node back. A person who has cordoned an updated node wants the pods to stay where they are. */
+export function dueRetrial(context: StartContext, progress: RolloutProgress, seen: Tracking & Health) {
+  const { standing, updated } = seen;
+  const isFree = context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
+  if (!isFree || updated.length === 0 || updated.some(({ marks }) => marks.cordoned)) return undefined;
+  const wanted = standing.length > 0 ? absentWorkloads(context, progress, seen) : crashingReleases(context, progress, seen);
+  if (wanted.length === 0) return undefined;
+  return (name: string): boolean => witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
+}
+
+/** The workloads that stand against the version, unless one of them is on an updated node and so is being tried already. */
+function absentWorkloads({ podsOn }: StartContext, { failedTrials = 0 }: RolloutProgress, { standing, updated }: Health) {
+  const isStanding = (pod: Pod): boolean => isActive(pod) && standing.some((each) => isPodOf(each, pod));
+  return failedTrials >= mostTrials || updated.some(({ name }) => podsOn(name).some(isStanding)) ? [] : standing;
+}
+
 /**
- * The same for the workloads that stand against the version. A person who has cordoned an updated node wants them to stay where they are,
- * and one that is on such a node already needs no trial.
+ * New releases land on a soaking canary. If one crashes there, only the release before it can show whether the version is at fault, and
+ * that should not take the whole soak. It is tried once.
  */
-export function dueRetrial(context: StartContext, { failedTrials = 0 }: RolloutProgress, { standing, updated }: Health) {
-  const isTried = (pod: Pod): boolean => standing.some((each) => isPodOf(each, pod));
-  const isPossible = context.canGiveBack === true && standing.length > 0 && failedTrials < mostTrials && updated.length > 0;
-  if (!isPossible || context.nodes.some(({ state }) => state === 'updating')) return undefined;
-  if (updated.some(({ name, marks }) => marks.cordoned || context.podsOn(name).filter(isActive).some(isTried))) return undefined;
-  return (name: string): boolean => witnessesOn(context, name).some(isTried);
+function crashingReleases({ podsOn, rules }: StartContext, progress: RolloutProgress, { witnesses }: Tracking): readonly NamedWorkload[] {
+  if (progress.soakingSince === undefined || hasSoaked(progress, rules) || progress.failedTrials !== undefined) return [];
+  const pods = progress.canaries.flatMap(podsOn);
+  const crashing = pods.filter((pod) => isCrashLooping(pod) && !witnesses.isExcused(pod, 'fails')).map(namedWorkloadOf);
+  return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }
 
 /** Brings the trial up to date, and counts those that end without good news. */
@@ -76,7 +92,8 @@ export function observeTrials(context: StartContext, progress: RolloutProgress, 
   const trial = observeTrial(context, progress, health);
   const hasVerdictEnded = health.standing.length === 0 && failedWorkloads.some(({ stands }) => stands);
   const hasPassed = trial?.outcome !== undefined && trial.givesBack !== true && before?.outcome === undefined;
-  const isBadNews = health.standing.length > 0 || objections(progress, health).some(({ stage }) => stage === 'failed');
+  const isBadNews =
+    before?.givesBack === true || health.standing.length > 0 || objections(progress, health).some(({ stage }) => stage === 'failed');
   const hasFailed = before !== undefined && trial === undefined && isBadNews;
   return { trial, failedTrials: hasVerdictEnded || hasPassed ? undefined : failedTrials + Number(hasFailed) || undefined };
 }
@@ -105,7 +122,7 @@ export function trialBlocker({ node, drainedAt, calmSince, givesBack }: Trial, [
   const end = calmSince === undefined ? Date.parse(drainedAt ?? '') + longestTrial : Date.parse(calmSince) + calmMilliseconds;
   const plan =
     givesBack === true
-      ? 'is drained to try its pods on the updated nodes again, and is then given back'
+      ? 'is drained to try its pods on the updated nodes, and is then given back'
       : 'goes alone, and is updated once its pods run on the updated nodes';
   const detail = awaited === undefined ? '' : `: on ${awaited.node.name}, ${awaited.cause}`;
   return blocked('CANARY_TRIAL', `${node} ${plan}${detail}`, { until: Number.isNaN(end) ? undefined : timestamp(end) });

@@ -31,6 +31,9 @@ export function namedWorkloadOf(pod: Pod): NamedWorkload {
 
 export const titleOf = ({ kind, name }: NamedWorkload): string => `${kind} ${name}`;
 
+export const isPodOf = (workload: NamedWorkload, pod: Pod | undefined): boolean =>
+  pod !== undefined && titleOf(namedWorkloadOf(pod)) === titleOf(workload);
+
 /** Whether the policy names the pod's workload, its ReplicaSet or, in a StatefulSet, the pod itself. */
 export const mayChange = (rules: Rules, pod: Pod): boolean =>
   rules.policy.mayChange !== undefined && (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(lastingNameOf(pod)));

@@ -232,6 +232,17 @@ describe.each(draining)('the drains of %s', (kind) => {
     expect(isOrdered(pool, second)).toBe(true);
   });
 
+  it.each([
+    ['runs', undefined, 4],
+    ['crashes too', crashing, 2],
+  ])('try the release before one that crashes on a soaking canary, and it %s', (_, status, started) => {
+    const pool = afterFirst(kind, [released('6d4b9', third)], { canary: 1, soak: '1h', maxUnavailable: 2 });
+    land(pool, released('7f5c8', first, crashing)).after(0);
+    land(pool, released('6d4b9', first, status)).after(0);
+    pool.after(5);
+    expect([pool.started, pool.state(), pool.after(55)]).toEqual([[first, third], '', started]);
+  });
+
   describe.each([{}, withCanary])('with %j', (policy) => {
     it('try a workload that has left the updated nodes, and give its node back', () => {
       const pool = withVerdict(kind, policy);
