@@ -297,7 +297,7 @@ spec:
                       description: "Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`."
                       type: integer
                     soak:
-                      description: "How long the updated canaries must stay healthy before other nodes start. Default: `0s`."
+                      description: "How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute. Default: `0s`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -341,7 +341,7 @@ spec:
                           message: needs a unit, as in 600s or 10m
                     mayChange:
                       maxItems: 100
-                      description: "Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a prefix. Default: none."
+                      description: "Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix. Default: none."
                       type: array
                       items:
                         maxLength: 5000

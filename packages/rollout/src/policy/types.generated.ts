@@ -29,7 +29,10 @@ export interface RolloutSchedule {
    * Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Limit: 100. No effect for selection by hand.
    */
   readonly canary?: number;
-  /** How long the updated canaries must stay healthy before other nodes start. Default: `0s`. No effect for selection by hand. */
+  /**
+   * How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute. Default: `0s`. No
+   * effect for selection by hand.
+   */
   readonly soak?: string;
   /**
    * Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`. No effect for
@@ -57,8 +60,8 @@ export interface RolloutSchedule {
   /** How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`. */
   readonly recoveryTimeout?: string;
   /**
-   * Resources, taint keys, condition types and workloads (`namespace/name`) that an update may change. A name that ends with `*` is a
-   * prefix. Default: none. Limit: 100 entries.
+   * Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may
+   * change. A name that ends with `*` is a prefix. Default: none. Limit: 100 entries.
    */
   readonly mayChange?: readonly string[];
   /**
