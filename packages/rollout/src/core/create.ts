@@ -1,6 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
 import { hasDrainLimit, isFailing } from '../drain/force.js';
+import { overriddenBudgets } from '../drain/override.js';
 import { podsToDrain } from '../drain/pods.js';
 import { isUpdatedByGardenlet } from '../node/other-programs.js';
 import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
@@ -81,9 +82,6 @@ export function disruptionsOfPool(
   const draining = [...members.values()].filter(
     (each) => hasSlot(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
   );
-  const { onDrainTimeout, drainDespiteImpossibleBudgets: chosen } = policy;
-  // A drain that cannot be called off ends by force, whatever the policy says.
-  const overridden = onDrainTimeout === 'force' || ((onDrainTimeout === undefined || known.canGiveBack !== false) && chosen);
   return disruptionsOf({
     nodes,
     otherNodes: otherNodes && (() => otherNodes),
@@ -94,7 +92,7 @@ export function disruptionsOfPool(
     drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
     hasLimit: (name) => members.has(name) && (hasDrainLimit(policy, members.get(name)!.settings) || isFailing(members.get(name)!.node)),
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
-    override: { budgets: overridden, rolloutStart },
+    override: { budgets: overriddenBudgets(policy, known.canGiveBack), rolloutStart },
     canGiveBack: true,
     ...known,
   });

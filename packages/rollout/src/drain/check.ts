@@ -7,7 +7,7 @@ import { indexEvictions } from './evictions.js';
 import { longestGrace } from './force.js';
 import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
-import { lastingBlocker, standingBlocker } from './override.js';
+import { lastingBlocker, overriddenBudgets, standingBlocker } from './override.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
@@ -76,9 +76,7 @@ export function drainFacts(
     volumes,
   });
   const evictionOf = (pod: Pod) => evictions.on(nodeOf(pod)).find((each) => each.pod === pod);
-  const override = {
-    budgets: policy?.onDrainTimeout === undefined ? policy?.drainDespiteImpossibleBudgets : policy.onDrainTimeout === 'force',
-  };
+  const override = { budgets: overriddenBudgets(policy ?? {}) };
   return {
     drainTimeoutMilliseconds: drainTimeoutMilliseconds ?? (policy && longestGrace(resolvePolicy(policy))),
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),

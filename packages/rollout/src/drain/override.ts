@@ -1,13 +1,23 @@
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import type { PoolPolicy } from '../policy/policy.js';
 import { budgetName, type DrainBlocker, exhaustedSince, operators } from './budgets.js';
 import type { Eviction } from './evictions.js';
 
 /** The disruption budgets that the user chose to override because they never allow a drain. */
 export interface Override {
-  /** The policy's `drainDespiteImpossibleBudgets`. */
+  /** The result of `overriddenBudgets`. */
   readonly budgets: boolean | readonly string[] | undefined;
   /** When the rollout began, in milliseconds. Without it no budget counts as closed during the rollout. */
   readonly rolloutStart?: number | undefined;
+}
+
+/** The budgets that a policy overrides. A drain that cannot be called off ends by force, whatever `onDrainTimeout` says. */
+export function overriddenBudgets(
+  { onDrainTimeout, drainDespiteImpossibleBudgets }: Pick<PoolPolicy, 'onDrainTimeout' | 'drainDespiteImpossibleBudgets'>,
+  canGiveBack = true,
+): Override['budgets'] {
+  if (onDrainTimeout === 'force') return true;
+  return onDrainTimeout === undefined || !canGiveBack ? drainDespiteImpossibleBudgets : false;
 }
 
 /** Why waiting will not let the pod leave, whatever the policy says. */
