@@ -1,4 +1,5 @@
 import type { EvictionOutcome } from '@gardener-inplace/kube-runtime';
+import { isDenial } from '@gardener-inplace/node-state/internal';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
 import { evictionIntervalMilliseconds } from '@gardener-inplace/rollout/drain';
 
@@ -61,8 +62,8 @@ export const noEvictions = 'the server does not offer evictions';
 
 export function answerOf(result: EvictionOutcome): Answer {
   const { message = '' } = 'error' in result ? result.error : 'message' in result ? result : {};
-  // A webhook or an admission policy may refuse with any status. One that migrates the pod itself must not be asked too often.
-  if (/denied (the )?request/.test(message)) {
+  // A webhook that migrates the pod itself must not be asked too often.
+  if (isDenial(message)) {
     const outcome = result.outcome === 'blocked' || result.outcome === 'throttled' ? result.outcome : 'error';
     return { outcome, detail: message, seconds: Math.max(slowRetrySeconds, 'retryAfterSeconds' in result ? result.retryAfterSeconds : 0) };
   }

@@ -53,5 +53,8 @@ export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
   return since === undefined || note.since === since ? note : {};
 }
 
+/** Whether the answer to an eviction is the denial of a webhook or an admission policy, which may come with any status. */
+export const isDenial = (message: string): boolean => /denied (the )?request/.test(message);
+
 /** A conductor owns its cordon under the name of its Lease. */
 export const conductorPrefix = 'inplace-conductor-';

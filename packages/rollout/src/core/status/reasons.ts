@@ -1,3 +1,4 @@
+import { isDenial } from '@gardener-inplace/node-state/internal';
 import { causeOf } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
 import { lastingBlocker } from '../../drain/override.js';
@@ -11,7 +12,6 @@ import { timeoutOf, timestamp } from '../../objects/time.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
 import { awaitedTrial } from '../gates/call-off.js';
-import { isDenial } from '../steps/drain-progress.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 

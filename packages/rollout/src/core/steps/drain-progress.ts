@@ -1,6 +1,6 @@
 // Whether a drain gets anywhere: its clock, the pods that are stuck, and the note that keeps both on the node.
 import { marks, type Pod } from '@gardener-inplace/api';
-import { type DrainNote, drainNoteOf } from '@gardener-inplace/node-state/internal';
+import { type DrainNote, drainNoteOf, isDenial } from '@gardener-inplace/node-state/internal';
 import { causeOf } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { evictionIntervalMilliseconds } from '../../drain/force.js';
@@ -67,9 +67,6 @@ export function stuckPodOf({ disruptions, cluster }: RolloutContext, node: strin
 }
 
 const quoteOf = ({ detail }: { readonly detail: string }): string => (detail.length > 400 ? `${detail.slice(0, 400)}...` : detail);
-
-/** A webhook or an admission policy may refuse with any status. */
-export const isDenial = (detail: string): boolean => /denied (the )?request/.test(detail);
 
 /** Readers can see a budget for themselves. */
 export const isTelling = ({ outcome, detail }: NonNullable<DrainNote['refusal']>): boolean => outcome !== 'blocked' || isDenial(detail);
