@@ -45,17 +45,21 @@ export function forceReason({ isRequested, node, since, now, timeoutMilliseconds
   const elapsed = (moment: string | undefined): number => (moment === undefined ? 0 : Date.parse(now) - Date.parse(moment));
   if (elapsed(since) > timeoutMilliseconds) return 'deadline';
   if (isMeltdown) return undefined;
-  const isUnhealthy = (type: string, healthy: string): boolean =>
-    node.status?.conditions?.some(
-      (each) => each.type === type && each.status !== healthy && elapsed(each.lastTransitionTime) > unhealthyMilliseconds,
-    ) === true;
-  if (isUnhealthy('Ready', 'True')) return 'not-ready';
-  return isUnhealthy('ReadonlyFilesystem', 'False') ? 'read-only' : undefined;
+  return failuresOf(node).find((failure) => elapsed(failure.since) > unhealthyMilliseconds)?.reason;
 }
 
 /** Whether the node's health ends its drain by force, if it stays as it is. */
-export const isFailing = ({ status }: Node): boolean =>
-  status?.conditions?.some((each) => ['Ready=False', 'ReadonlyFilesystem=True'].includes(`${each.type}=${each.status}`)) === true;
+export const isFailing = (node: Node): boolean => failuresOf(node).length > 0;
+
+/** The conditions that lead to force once they have lasted. `Ready=Unknown` counts only for a node that is marked out of service. */
+function failuresOf(node: Node): readonly { readonly reason: ForceReason; readonly since: string | undefined }[] {
+  if (isUnreachable(node)) return [];
+  const failing = (reason: ForceReason, type: string, statuses: readonly string[]) =>
+    (node.status?.conditions ?? [])
+      .filter((each) => each.type === type && statuses.includes(each.status ?? ''))
+      .map(({ lastTransitionTime }) => ({ reason, since: lastTransitionTime }));
+  return [...failing('not-ready', 'Ready', ['False', 'Unknown']), ...failing('read-only', 'ReadonlyFilesystem', ['True'])];
+}
 
 /** The limits of one drain. */
 export interface DrainLimits {

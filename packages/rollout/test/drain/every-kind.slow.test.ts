@@ -177,6 +177,18 @@ describe.each(draining)('%s', (kind) => {
     expect([pool.stateAfter(0), pool.change(first, readOnly).stateAfter(0)]).toEqual(['', 'away 1']);
   });
 
+  it('deletes no pod because it is unknown whether the file system is read-only', () => {
+    const pool = poolOf(kind, [replica('vm')]);
+    const since = (status: string) => ({
+      status: { conditions: [{ type: 'ReadonlyFilesystem', status, lastTransitionTime: pool.time() }] },
+    });
+    pool.after(0);
+    pool.change(first, since('Unknown')).after(6);
+    expect(pool.drained()).toEqual([]);
+    pool.change(first, since('True')).after(6);
+    expect(pool.drained()).toEqual([first]);
+  });
+
   it('overrides no budget whose other node was lost during the drain', () => {
     const pool = poolOf(kind, [replica('web1'), replica('web2')], { drainDespiteImpossibleBudgets: true });
     Object.assign(pool, { budgets: [budget(3)], otherNodes: [spare()], refusal: () => 'no' }).after(0);
