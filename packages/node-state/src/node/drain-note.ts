@@ -26,6 +26,10 @@ export interface DrainNote {
   /** The least that was left to do so far, and since when. A pod takes two steps: its eviction and its end. */
   readonly steps?: number | undefined;
   readonly at?: string | undefined;
+  /** When the pods were last known to be asked to leave. Kept only if the drain may end by force. */
+  readonly askedAt?: string | undefined;
+  /** The times before that in which they were not asked, oldest first. */
+  readonly gaps?: readonly { readonly from: string; readonly to: string }[] | undefined;
   readonly refusal?: { readonly pod: string; readonly outcome: string; readonly detail: string } | undefined;
   /** The budgets that could not let all their pods go. After the first eviction, nothing else shows that. */
   readonly deadlocks?: readonly string[] | undefined;
@@ -39,6 +43,8 @@ const noteShape = object({
   since: moment,
   steps: amount,
   at: moment,
+  askedAt: moment,
+  gaps: list(object({ from: moment, to: moment }, ['from', 'to'])),
   refusal: object({ pod: text, outcome: text, detail: text }, ['pod', 'outcome', 'detail']),
   deadlocks: list(text),
   handedOver: object({ reasonSince: text, lastUpdate: text }),

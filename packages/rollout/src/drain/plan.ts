@@ -76,12 +76,14 @@ const leftForLast = 'is critical, so it stays until the other pods and their vol
 export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
   waiting.some((each) => each.why === leftForLast && each.pod === podName(pod));
 
-/** How a drain that stands still gives up its order. */
-interface Standstill {
+/** How a drain has gone so far. One that stands still gives up its order. */
+interface Course {
   /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
   readonly passed: readonly Pod[];
   /** Pods that are said to be moving are asked too, no limit applies, and critical pods do not wait for volumes. */
   readonly asksAll: boolean;
+  /** When the timeout starts, if not with the drain: later by the time in which no pod was asked. RFC 3339. */
+  readonly countsFrom?: string;
 }
 
 type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
@@ -92,7 +94,7 @@ type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
  *
  * @source machine-controller-manager, drain.go
  */
-export function planDrain(input: DrainInput, { passed, asksAll }: Standstill = { passed: [], asksAll: false }): DrainPlan {
+export function planDrain(input: DrainInput, { passed, asksAll, countsFrom }: Course = { passed: [], asksAll: false }): DrainPlan {
   const { pods, force, limits, now, maximumParallel, volumes = [], time } = input;
   const remaining = podsToDrain(pods, time?.since);
   const nothing = { isDrained: false, force, limits, evict: [], end: [], remove: [], waiting: [], volumes };
@@ -101,8 +103,9 @@ export function planDrain(input: DrainInput, { passed, asksAll }: Standstill = {
   const first = remaining.filter((pod) => whyLeaving(pod) === undefined && isAskedFirst(pod, input.held?.get(podName(pod))));
   const areOthersLeft =
     (volumes.length > 0 && !asksAll) || pods.some((pod) => !passed.includes(pod) && goesBeforeCritical(pod, now, time?.since));
+  const timed = time && countsFrom ? { ...input, time: { ...time, since: countsFrom } } : input;
   const steps = [...remaining.filter((pod) => !isCritical(pod)), ...remaining.filter(isCritical)].map(
-    (pod) => [pod, stepFor(pod, input, first, areOthersLeft, asksAll)] as const,
+    (pod) => [pod, stepFor(pod, timed, first, areOthersLeft, asksAll)] as const,
   );
   const podsFor = (step: Step): readonly Pod[] => steps.filter(([, each]) => each === step).map(([pod]) => pod);
   const waiting = steps.flatMap(([pod, step]) => (typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }]));

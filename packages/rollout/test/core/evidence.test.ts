@@ -4,7 +4,7 @@ import { describe, expect, it } from '@jest/globals';
 import { explain, planConductor, planPool, poolSnapshots, type PoolSnapshot } from '../../src/index.js';
 import { budget, candidate, pod, selected } from '../support/builders.js';
 import { explainers, labelledPool, objectsOf } from '../support/explainers.js';
-import { drive } from '../support/pool-driver.js';
+import { askedUntil, drive } from '../support/pool-driver.js';
 
 const now = '2026-12-01T12:00:00Z';
 const before = '2026-12-01T11:55:00Z';
@@ -113,7 +113,7 @@ describe.each(Object.entries(explainers))('%s', (name, explainer) => {
       ['an update', 'ReadyForUpdate', '2026-12-01T12:25:00Z'],
       ['a drain', 'SelectedForUpdate', '2026-12-01T12:55:00Z'],
     ])('gives the deadline of %s', (_, reason, until) => {
-      const pool = poolWith(claimed(reason), { pods: [pod('node-01')] });
+      const pool = askedUntil(poolWith(claimed(reason), { pods: [pod('node-01')] }), now);
       const policy = { updateTimeout: '30m', drainTimeout: '1h' };
       expect(explainer(pool, policy, now)['node-01']?.until).toBe(until);
       expect(explainer(pool, policy, '2026-12-02T12:00:00Z')['node-01']?.until).toBeUndefined();

@@ -6,7 +6,7 @@ import { trimPod } from '../../src/reading.js';
 import { Pool } from '../drivers/nodes/pool.js';
 import { begun, budget } from '../core/budgets/workloads.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
-import { drive } from '../support/pool-driver.js';
+import { askedUntil, drive } from '../support/pool-driver.js';
 
 const at = (minutes: number): string => new Date(Date.parse(begun) + minutes * 60_000).toISOString();
 const named = (name: string, { metadata, spec, status }: Pod = {}): Pod => ({
@@ -41,7 +41,7 @@ function draining(pods: readonly Pod[], { policy: _, machine = {}, node = {}, ..
 
 /** The requests so many minutes after the cordon. The drain times out after two hours. */
 function requests(minutes: number, pods: readonly Pod[], facts: Facts = {}): string {
-  const plan = planNodeDrain(draining(pods, facts), facts.policy ?? {}, at(minutes), 'node-01')!;
+  const plan = planNodeDrain(askedUntil(draining(pods, facts), at(minutes)), facts.policy ?? {}, at(minutes), 'node-01')!;
   const steps = (['evict', 'end', 'remove'] as const).flatMap((step) => plan[step].map(({ metadata }) => `${step} ${metadata?.name}`));
   return plan.givenUp === undefined ? steps.join(', ') : 'give back';
 }

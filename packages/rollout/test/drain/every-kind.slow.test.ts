@@ -87,14 +87,15 @@ describe.each(draining)('%s', (kind) => {
   });
 
   it.each<[PoolPolicy, string, number]>([
-    [{ drainTimeout: '1h', onDrainTimeout: 'give-back' }, '', 0],
+    [{ drainTimeout: '119m', onDrainTimeout: 'give-back' }, '', 0],
     [{ onDrainTimeout: 'wait' }, 'away 1', 0],
     [{ onDrainTimeout: 'force' }, 'away 1', 1],
     [{ drainTimeout: '2h' }, 'away 1', 1],
     [{ drainDespiteImpossibleBudgets: true }, '', 0],
   ])('ends a refused drain as %j says', (policy, state, forced) => {
     const pool = poolOf(kind, [replica('vm')], policy);
-    expect([statesAfter(pool, 0, 121)[1], pool.drained().length]).toEqual([state, forced]);
+    pool.after(0);
+    expect([pool.run(121).state(), pool.drained().length]).toEqual([state, forced]);
   });
 
   it('quotes a refusal anew only if it has another source', () => {

@@ -139,6 +139,12 @@ export abstract class Rollout {
     return this.started.length;
   }
 
+  /** The same with a program that keeps running in the meantime. */
+  run(minutes: number): this {
+    for (let left = minutes; left > 0; left -= 2) this.after(Math.min(left, 2));
+    return this;
+  }
+
   /** The node's update takes ten minutes and succeeds. Afterwards the node has these changes. */
   update(name: string, patch: object = {}): number {
     this.after(0);

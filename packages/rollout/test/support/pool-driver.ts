@@ -1,6 +1,7 @@
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { planPool, type PoolPolicy, type PoolSnapshot, type Write } from '../../src/index.js';
 import { rehearse, type Rehearsal } from '../../src/machines.js';
 
@@ -21,6 +22,8 @@ export interface PoolDriver {
   useClass(name: string): void;
   patchDeployment(patch: object, name?: string): void;
   pass(minutes: number): void;
+  /** The same with a controller that keeps running. */
+  run(minutes: number): void;
   /** Machines without a node get one, as a provider would. */
   provideNodes(): void;
   phases(): Readonly<Record<string, string>>;
@@ -42,7 +45,7 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
     if (isDone && !write.verb.startsWith('check')) writes.push(write);
     return isDone;
   };
-  return {
+  const driver: PoolDriver = {
     world,
     writes,
     now,
@@ -84,6 +87,12 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
     pass: (more) => {
       minutes += more;
     },
+    run: (more) => {
+      for (let left = more; left > 0; left -= 2) {
+        driver.pass(Math.min(left, 2));
+        driver.settle();
+      }
+    },
     provideNodes: () => {
       for (const { metadata } of world.snapshot().machines.filter((machine) => machine.metadata?.labels?.['node'] === undefined)) {
         const name = `node-of-${metadata?.name}`;
@@ -100,6 +109,18 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
     cordoned: () => names(world.snapshot().nodes.filter(({ spec }) => spec?.unschedulable === true)),
     classes: () => world.snapshot().machines.map(({ spec }) => spec.class.name),
   };
+  return driver;
+}
+
+/** The snapshot after a controller has asked the pods of its draining nodes to leave, without a gap until this time. */
+export function askedUntil(snapshot: PoolSnapshot, askedAt: string): PoolSnapshot {
+  const noted = (node: Node): Node => {
+    const since = node.metadata?.annotations?.[marks.selectedSince];
+    if (since === undefined) return node;
+    const note = JSON.stringify({ ...drainNoteOf(node, since), since, askedAt });
+    return { ...node, metadata: { ...node.metadata, annotations: { ...node.metadata?.annotations, [marks.drain]: note } } };
+  };
+  return { ...snapshot, nodes: snapshot.nodes.map(noted) };
 }
 
 const names = (objects: readonly (Node | Pod)[]): readonly string[] => objects.map(({ metadata }) => metadata?.name ?? '').sort();

@@ -79,6 +79,16 @@ const objects = (version: Version, kind: string): readonly Stored[] => {
   return found;
 };
 
+/** Ranks cannot measure how long pods were asked to leave, so every drain is shown as one that has been asking all the time. */
+const withoutGaps = once((node: Stored): Stored => {
+  const { annotations = {} } = node.metadata;
+  const since = annotations[marks.selectedSince];
+  if (since === undefined) return node;
+  const stored = JSON.parse(annotations[marks.drain] ?? '{}') as { readonly since?: string };
+  const note = JSON.stringify({ since, askedAt: later, ...(stored.since === since && stored) });
+  return { ...node, metadata: { ...node.metadata, annotations: { ...annotations, [marks.drain]: note } } };
+});
+
 export function snapshotOf({ control, target }: Stores, { byPod }: Refusals): PoolSnapshot {
   const deployments = objects(control, 'MachineDeployment');
   const evictions = Object.fromEntries(
@@ -91,7 +101,7 @@ export function snapshotOf({ control, target }: Stores, { byPod }: Refusals): Po
     deployments,
     machineSets: objects(control, 'MachineSet'),
     machines: objects(control, 'Machine'),
-    nodes: objects(target, 'Node'),
+    nodes: objects(target, 'Node').map(withoutGaps),
     pods: objects(target, 'Pod'),
     evictions,
     expected: { kubeletVersion: versionOfClass(classNameOf(deployments[0])) },

@@ -14,34 +14,46 @@ import { closedSince } from '../../policy/windows.js';
 import type { StuckPod } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
+import { askingOf } from './drain-gaps.js';
 
 /** After so long without progress, critical pods pass a refused pod: it may be waiting for them. */
 export const refusedMilliseconds = minute;
 
 /** Times are milliseconds. */
-export function clockOf({ cluster, policy, rules, now }: RolloutContext, each: RolloutNode, since: string, remaining: readonly Pod[]) {
-  const [time, begun, note] = [Date.parse(now), Date.parse(since), drainNoteOf(each.node, since)];
+export function clockOf(rollout: RolloutContext, each: RolloutNode, since: string, remaining: readonly Pod[]) {
+  const { cluster, policy, rules, now } = rollout;
+  const time = Date.parse(now);
+  const begun = Date.parse(since);
+  const note = drainNoteOf(each.node, since);
   const timeout = timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  const asking = askingOf(rollout, each, { since, note, remaining, timeout });
   // Even the shortest timeout leaves time for one eviction.
   const patience = Math.max(timeout, evictionIntervalMilliseconds);
-  const windowEnd = (closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, begun) ?? Infinity) + patience;
+  const closedAt = closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, begun) ?? Infinity;
+  const windowEnd = closedAt + patience;
   const notedAt = Math.min(time, Date.parse(note.at ?? since));
+  const forcedAfter = (progress: number): number => asking.skipGaps(Math.min(progress, closedAt)) + patience;
   // What leaves by force is no progress.
-  const isForced = policy.onDrainTimeout === 'force' && time > Math.min(notedAt + patience, windowEnd);
+  const isForced = policy.onDrainTimeout === 'force' && asking.isHeard && time > forcedAfter(notedAt);
   const steps = 2 * remaining.length - countOf(remaining, isTerminating);
   const isAhead = !isForced && steps < (note.steps ?? Infinity);
   const progressAt = isAhead && note.steps !== undefined ? time : notedAt;
+  const deadline = Math.min(progressAt + patience * patienceFactor(rollout, each, remaining), windowEnd);
+  const forcedAt = forcedAfter(progressAt);
+  return { time, begun, note, asking, timeout, windowEnd, notedAt, isForced, steps, isAhead, progressAt, deadline, forcedAt };
+}
+
+/** How many times the default timeout a drain may stand still. A timeout that the user has stated is never extended. */
+function patienceFactor({ policy }: RolloutContext, each: RolloutNode, remaining: readonly Pod[]): number {
+  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
+  if (!isDefault) return 1;
   // Jobs that outlast the default would take turns on the node for ever, since a new one lands whenever it is given back.
   const { at = '', count = 0 } = refusalOf(each.node) ?? {};
-  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
-  const hasNewJob =
-    isDefault &&
-    remaining.some(
-      (pod) => !isReplaced(pod) && Date.parse(pod.metadata?.creationTimestamp ?? '') >= Date.parse(at) - clocksDifferByMilliseconds,
-    );
-  const deadline = Math.min(progressAt + patience * (hasNewJob ? 2 ** Math.min(count, 3) : 1), windowEnd);
-  return { time, begun, note, timeout, windowEnd, notedAt, isForced, steps, isAhead, progressAt, deadline };
+  const hasNewJob = remaining.some((pod) => !isReplaced(pod) && createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds);
+  return hasNewJob ? 2 ** Math.min(count, 3) : 1;
 }
+
+const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');
 
 type Clock = ReturnType<typeof clockOf>;
 
@@ -96,7 +108,10 @@ export function noteWrites({ disruptions, cluster }: RolloutContext, { name, nod
   const isFirst = deadlocks.length > known.length;
   const isNews =
     changes.refusal !== undefined && changes.refusal !== stored.refusal && (stored.at !== undefined || isTelling(changes.refusal));
-  if (!(isFirst || isNews || changes.at !== undefined) || own(cluster.unwritable, name) !== undefined) return {};
+  const isDue = isFirst || isNews || changes.at !== undefined || changes.askedAt !== undefined;
+  if (!isDue || own(cluster.unwritable, name) !== undefined) return {};
   const writes = [annotateNode(node, { [marks.drain]: JSON.stringify({ ...stored, ...changes, ...(isFirst && { deadlocks }) }) })];
-  return isFirst ? { before: writes } : { after: writes };
+  // A caller that keeps no answers may take a refused eviction for a failure, and would never get to a note behind it.
+  const goesFirst = isFirst || (changes.askedAt !== undefined && cluster.evictions === undefined);
+  return goesFirst ? { before: writes } : { after: writes };
 }

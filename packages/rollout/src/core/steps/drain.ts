@@ -51,23 +51,26 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   const pods = selectedPods(all, disruptions.facts.podSelector);
   const remaining = podsToDrain(pods, since);
   const clock = clockOf(rollout, each, since, remaining);
-  const { time, begun, timeout, isForced } = clock;
+  const { time, begun, asking, timeout, isForced } = clock;
+  const countsFrom = asking.skipGaps(begun);
   const refusal = refusalAmong(rollout, remaining, clock);
   const resisting = remaining.flatMap((pod) => stuckPodOf(rollout, name, pod, clock) ?? []);
   const hasLimit = hasDrainLimit(policy, each.settings);
-  const deletable = isForced ? remaining : deletablePods(rollout, each, remaining, resisting);
-  const endsByForce = deletable.length > 0 || (hasLimit && remaining.length === 0);
-  const deadline = endsByForce ? begun + timeout : clock.deadline;
+  const unprotected = isForced ? remaining : deletablePods(rollout, each, remaining, resisting);
+  const deletable = asking.isHeard ? unprotected : [];
+  const endsByForce = unprotected.length > 0 || (hasLimit && remaining.length === 0);
+  const timedOutAt = policy.onDrainTimeout === 'force' ? clock.forcedAt : clock.deadline;
+  const deadline = endsByForce ? countsFrom + timeout : timedOutAt;
   const force = forceReason({
     isRequested: settings.isDrainForced === true,
     node,
-    since,
+    since: isoTime(countsFrom),
     now,
-    timeoutMilliseconds: endsByForce ? timeout : Infinity,
+    timeoutMilliseconds: endsByForce && asking.isHeard ? timeout : Infinity,
     isMeltdown,
   });
   const isUnlimited = force !== undefined && force !== 'deadline';
-  const detachedBy = (isUnlimited ? begun + timeout : isForced ? clock.deadline : deadline) + detachMilliseconds;
+  const detachedBy = (isUnlimited ? begun + timeout : isForced ? timedOutAt : deadline) + detachMilliseconds;
   const held = remaining.filter((pod) => !deletable.includes(pod) || disruptions.on(name).some((eviction) => eviction.pod === pod));
   const idle = time - clock.progressAt;
   const asksAll = idle >= Math.min(recoveringMilliseconds, Math.max(timeout / 2, evictionIntervalMilliseconds));
@@ -87,26 +90,22 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
       isForgetful: cluster.evictions === undefined,
       held: new Map(held.map((pod) => [podName(pod), { isGuarded: !deletable.includes(pod), isAskedFirst: false }])),
     },
-    { passed: resisting.filter(isPassed).map(({ pod }) => pod), asksAll },
+    { passed: resisting.filter(isPassed).map(({ pod }) => pod), asksAll, countsFrom: isoTime(countsFrom) },
   );
-  const plan = force === 'deadline' && !hasLimit && (isForced || time < clock.deadline) ? withGrace(planned) : planned;
+  const plan = force === 'deadline' && !hasLimit && (isForced || time < clock.forcedAt) ? withGrace(planned) : planned;
   const asked = remaining.filter((pod) => !isLeftForLast(plan, pod));
   const stuck = resisting.filter(({ pod }) => asked.includes(pod)).sort((a, b) => Number(!a.eviction) - Number(!b.eviction));
   const isGuarded = !isUnlimited && remaining.some((pod) => !deletable.includes(pod) && !isTerminating(pod));
-  const drain = {
-    plan,
-    stuck,
-    refusal,
-    isGuarded,
-    deadline: policy.onDrainTimeout === 'wait' ? Infinity : deadline,
-    before: [],
-    after: [],
-  };
+  const isOpenEnded = asking.isInGap && (endsByForce || policy.onDrainTimeout === 'force');
+  const unlessWaiting = (end: number): number => (policy.onDrainTimeout === 'wait' ? Infinity : end);
+  const drain = { plan, stuck, refusal, isGuarded, deadline: unlessWaiting(isOpenEnded ? Infinity : deadline), before: [], after: [] };
 
   // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
   if (isUnreachable(node) ? !(plan.isDrained && wasLostDuring(node, each.marks.attempt)) : !plan.isDrained && rollout.silenceOn(name))
     return {
       ...drain,
+      // Nothing is asked or forced, so gaps do not put off the moment at which a conductor lets go of the node.
+      deadline: unlessWaiting(endsByForce ? begun + timeout : clock.deadline),
       plan: { ...plan, isDrained: false, evict: [], end: [], remove: force === 'asked' ? plan.remove : [], isUnreachable: true },
     };
   if (isUnlimited) return drain;
@@ -120,7 +119,7 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   const isSlow =
     remaining.length === 0 ? clock.note.at !== undefined : !hasLimit && time - clock.notedAt >= Math.min(noteMilliseconds, timeout / 4);
   const progress = clock.isAhead && (standsStill || isSlow) ? { steps: clock.steps, at: now } : {};
-  const writes = plan.isDrained ? {} : noteWrites(rollout, each, clock.note, { since, ...progress, refusal });
+  const writes = plan.isDrained ? {} : noteWrites(rollout, each, clock.note, { since, ...progress, ...asking.note, refusal });
   return { ...drain, ...writes, plan: givesBack && stuck.length > 0 ? { ...plan, asksUntil: isoTime(deadline) } : plan };
 }
 

@@ -52,9 +52,7 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   if (claim === undefined) return undefined;
   // If the pool has returned to the node's version, `planCandidates` calls the drain off.
   if (isOutdatedClaim(each)) return each.isUpdated ? undefined : retarget(rollout, each);
-  // The time in which no pod could be asked must not lead to force, so the drain starts again.
-  const isStalled = Date.parse(rollout.now) - Date.parse(claim.since) > 5 * minute && each.isReady && rollout.silenceOn(name) !== undefined;
-  if (isRunOver(found) || (isStalled && !drainOf(rollout, each)!.plan.isDrained))
+  if (isRunOver(found))
     return transition(rollout, each, ['select', 'run-over'], { claim: { target: claim.target, since: claimTime(found, rollout.now) } });
   if (isDrainedElsewhere(rollout, each)) return undefined;
   if (rollout.driver.appliedConfiguration?.(each) === 'wanted') return finishAtOnce(rollout, each);

@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { EvictionAnswer, PoolPolicy, PoolSnapshot } from '../../../src/index.js';
 import { planNodeDrain } from '../../../src/machines.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
-import { drive } from '../../support/pool-driver.js';
+import { askedUntil, drive } from '../../support/pool-driver.js';
 import { begun, budget, member, volume } from './workloads.js';
 
 const [minute, hour] = [60, 3600];
@@ -24,7 +24,8 @@ function stepAfter(seconds: number, { policy = {}, machine = {}, ...facts }: Dra
   while (pool.cordoned().length === 0) pool.writeOnly(100);
   pool.world.change('machines', 'machine-01', machine);
   const snapshot = { ...pool.world.snapshot(), pods: [member(0)], budgets: usedUp, ...facts };
-  const plan = planNodeDrain(snapshot, policy, new Date(Date.parse(begun) + seconds * 1000), 'node-01')!;
+  const now = new Date(Date.parse(begun) + seconds * 1000).toISOString();
+  const plan = planNodeDrain(askedUntil(snapshot, now), policy, now, 'node-01')!;
   if (plan.givenUp !== undefined) return 'given back';
   return plan.end.length + plan.remove.length > 0 ? 'deleted' : plan.evict.length > 0 ? 'evicted' : 'waits';
 }
@@ -90,8 +91,7 @@ describe('at the deadline, under an override, the last pod that is tied to the n
     const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods, budgets: open, volumes, ...evictions }, policy);
     start.settle();
     const pool = drive({ ...start.world.snapshot(), budgets: usedUp }, policy);
-    pool.pass(180);
-    pool.settle();
+    pool.run(122);
     expect(pool.writes.filter(({ verb }) => verb === 'delete')).toHaveLength(deleted);
   });
 });

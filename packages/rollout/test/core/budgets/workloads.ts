@@ -4,7 +4,7 @@ import { forecastConductor } from '../../../src/conductor.js';
 import { planRollout } from '../../../src/machines.js';
 import { candidate, ManualPool, selections } from '../../support/manual-pool.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
-import { drive } from '../../support/pool-driver.js';
+import { askedUntil, drive } from '../../support/pool-driver.js';
 
 /** Both planners begin their rollout at this time. */
 export const begun = '2026-11-30T12:00:00.000Z';
@@ -74,10 +74,12 @@ function byController(workloads: Workloads, policy: PoolPolicy = {}): Verdict {
   const snapshot = { ...start.world.snapshot(), blockers: {}, ...workloads };
   const pool = drive(snapshot, policy);
   // A node that only gets its turn to be asked is given back by then, with all its pods.
-  for (const minutes of [60, 121]) {
-    pool.pass(minutes);
-    pool.settle();
-  }
+  pool.pass(60);
+  pool.settle();
+  pool.pass(121);
+  const [asked] = askedUntil(pool.world.snapshot(), pool.now()).nodes;
+  pool.patchNode('node-01', { metadata: { annotations: asked!.metadata!.annotations } });
+  pool.settle();
   return {
     starts: pool.writes.some(({ resource }) => resource.kind === 'Pod'),
     detail: explain(pool.world.snapshot(), policy, pool.now()).nodes[0]!.detail,

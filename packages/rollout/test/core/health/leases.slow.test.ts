@@ -143,7 +143,7 @@ describe.each(driven)('%s', (kind) => {
     expect(pool.pods).toHaveLength(1);
     read(pool).after(0);
     expect(pool.pods).toHaveLength(1);
-    read(later(pool, 11)).after(0);
+    for (let minute = 0; minute < 11; minute += 1) read(later(pool, 1)).after(0);
     expect(pool.pods).toHaveLength(0);
   });
 

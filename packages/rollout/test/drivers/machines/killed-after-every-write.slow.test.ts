@@ -3,7 +3,7 @@ import { readMarks } from '@gardener-inplace/node-state/marks';
 import { planPool } from '../../../src/index.js';
 import { trimPod } from '../../../src/reading.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
-import { drive } from '../../support/pool-driver.js';
+import { askedUntil, drive } from '../../support/pool-driver.js';
 
 describe.each(['shipped', 'gep'] as const)('a controller that is killed after every write (%s)', (vocabulary) => {
   it.each([[[0]], [[-300]], [[300]], [[300, -300, 0]]])(
@@ -46,9 +46,8 @@ it('deletes a pod without setting its DisruptionTarget condition a second time',
     pod('b', 'node-01', { status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'DeletionByNodeDrain' }] } }),
     pod('c', 'node-01', { status: { conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI' }] } }),
   ];
-  const writes = planPool({ ...pool.world.snapshot(), pods: pods.map(trimPod) }, { drainTimeout: '2h' }, pool.now()).flatMap(
-    (decision) => decision.writes,
-  );
+  const snapshot = askedUntil({ ...pool.world.snapshot(), pods: pods.map(trimPod) }, pool.now());
+  const writes = planPool(snapshot, { drainTimeout: '2h' }, pool.now()).flatMap((decision) => decision.writes);
   expect(writes.flatMap((write) => (write.verb === 'delete' ? [[write.object.name, write.condition?.type]] : []))).toEqual([
     ['a', 'DisruptionTarget'],
     ['b', undefined],

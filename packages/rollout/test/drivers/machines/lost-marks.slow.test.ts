@@ -80,8 +80,7 @@ describe('since when a node is emptied', () => {
     pool.patchNode('node-01', { metadata: { annotations: { [since]: text } } });
     pool.settle();
     expect([sinceOf(pool), pool.world.snapshot().pods?.length]).toEqual(['2026-11-30T12:00:00.000Z', 1]);
-    pool.pass(24 * 60);
-    pool.settle();
+    pool.run(121);
     expect(pool.world.snapshot().pods).toEqual([]);
   });
 

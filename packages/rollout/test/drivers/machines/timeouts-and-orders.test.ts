@@ -20,8 +20,7 @@ describe('timeouts', () => {
     const pool = drive({ ...start.world.snapshot(), nodes: start.world.snapshot().nodes.map(withoutStatus) }, { drainTimeout: '2h' });
     pool.settle();
     expect(planNodeDrain(pool.world.snapshot(), {}, pool.now(), 'node-01')?.force).toBeUndefined();
-    pool.pass(121);
-    pool.settle();
+    pool.run(121);
     expect(pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name)).toEqual(['web']);
   });
 

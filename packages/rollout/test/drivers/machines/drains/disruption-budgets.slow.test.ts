@@ -183,8 +183,7 @@ describe('at the drain deadline', () => {
     const start = { ...poolBeforeUpdate({ nodes: 1 }), pods: [daemon('node-01')], budgets: [budget(status)], evictions: blocked };
     const pool = drive(start, policy);
     pool.settle();
-    pool.pass(121);
-    pool.settle();
+    pool.run(121);
     return pool;
   };
   it.each<[string, object, PoolPolicy, readonly string[]]>([

@@ -41,7 +41,9 @@ describe('draining', () => {
 
   it('force comes after a deadline that counts from this drain, with the value that holds now', () => {
     const stuck = {
-      evictions: { 'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'disruption budget default/web' } },
+      evictions: {
+        'uid-web': { outcome: 'blocked' as const, retryAt: '2099-01-01T00:00:00Z', detail: 'disruption budget default/web', attempts: 30 },
+      },
     };
     const snapshot = { ...poolBeforeUpdate({ nodes: 1 }), pods: [web('node-01')], ...stuck };
     const pool = drive(snapshot);

@@ -42,8 +42,7 @@ describe('workloads that are moved in their own time', () => {
   it('nothing is forced before a stated deadline, and the move does not hold the node for ever', () => {
     const pool = evacuating({ drainTimeout: '2h' });
     pool.settle();
-    pool.pass(120);
-    pool.settle();
+    pool.run(120);
     expect(pool.writes.filter(({ verb }) => verb === 'delete')).toEqual([]);
     pool.pass(1);
     pool.settle();

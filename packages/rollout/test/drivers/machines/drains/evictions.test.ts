@@ -4,7 +4,7 @@ import { drainLimits, exclusiveClaims, planDrain } from '../../../../src/drain.j
 import { type EvictionAnswer, explain, planPool } from '../../../../src/index.js';
 import { planNodeDrain } from '../../../../src/machines.js';
 import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
-import { drive } from '../../../support/pool-driver.js';
+import { askedUntil, drive } from '../../../support/pool-driver.js';
 
 const now = '2026-11-30T12:00:00Z';
 const later = '2099-01-01T00:00:00Z';
@@ -54,8 +54,7 @@ describe('drains', () => {
     const leaving = { metadata: { name: 'web', namespace: 'default', uid: 'uid-web', deletionTimestamp: now } };
     const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('web', 'node-01', leaving)] }, { drainTimeout: '2h' });
     pool.settle();
-    pool.pass(120);
-    pool.settle();
+    pool.run(120);
     expect([pool.phases(), pool.writes.filter(({ verb }) => verb === 'delete')]).toEqual([{ 'node-01': 'Draining' }, []]);
     pool.pass(1);
     pool.settle();
@@ -176,10 +175,11 @@ describe('drains', () => {
     const pool = drive({ ...start, evictions: { 'uid-web': { outcome: 'blocked', retryAt: later, detail: 'budget' } } });
     pool.settle();
     pool.pass(121);
-    const next = planNodeDrain(pool.world.snapshot(), { drainTimeout: '2h' }, pool.now(), 'node-01');
+    const asked = askedUntil(pool.world.snapshot(), pool.now());
+    const next = planNodeDrain(asked, { drainTimeout: '2h' }, pool.now(), 'node-01');
     expect(next).toMatchObject({ isDrained: false, force: 'deadline' });
     expect(next?.remove.map(({ metadata }) => metadata?.name)).toEqual(['web']);
-    expect(planPool(pool.world.snapshot(), { drainTimeout: '2h' }, pool.now()).map(({ kind, why }) => [kind, why])).toEqual([
+    expect(planPool(asked, { drainTimeout: '2h' }, pool.now()).map(({ kind, why }) => [kind, why])).toEqual([
       ['drain', 'the drain deadline has passed'],
     ]);
   });

@@ -3,7 +3,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { explain, type PoolSnapshot } from '../../../../src/index.js';
 import { planNodeDrain } from '../../../../src/machines.js';
 import { pod, poolBeforeUpdate } from '../../../support/pool-builder.js';
-import { drive } from '../../../support/pool-driver.js';
+import { askedUntil, drive } from '../../../support/pool-driver.js';
 
 const minute = 60;
 const at = (minutes: number): string => new Date(Date.parse('2026-11-30T12:00:00Z') + minutes * 60_000).toISOString();
@@ -19,7 +19,7 @@ function planAt(minutes: number, pods: readonly Pod[], evictions: PoolSnapshot['
   const stuck = pod('stuck', 'node-01', { metadata: { name: 'stuck', namespace: 'default', uid: 'uid-stuck', deletionTimestamp: at(0) } });
   const pool = drive({ ...poolBeforeUpdate({ nodes: 1 }), pods: [stuck], ...(evictions === 'forgotten' ? {} : { evictions }) });
   pool.settle();
-  const plan = planNodeDrain({ ...pool.world.snapshot(), pods }, { drainTimeout: '2h' }, at(minutes), 'node-01');
+  const plan = planNodeDrain(askedUntil({ ...pool.world.snapshot(), pods }, at(minutes)), { drainTimeout: '2h' }, at(minutes), 'node-01');
   const namesOf = (list: readonly Pod[] = []) => list.map(({ metadata }) => metadata?.name);
   return {
     evict: namesOf(plan?.evict),
@@ -38,7 +38,7 @@ describe('the grace period of a pod', () => {
     expect(planAt(110, [named('db', 10)], evictions)).toEqual({ ...nothing, end: ['db'] });
   });
 
-  it('is given to a pod that nobody asked before the deadline', () => {
+  it('is given to a pod whose turn has not come before the deadline', () => {
     expect(planAt(121, [named('db', 10)])).toEqual({ ...nothing, end: ['db'] });
     const asked = named('db', 10, { deletionTimestamp: at(131), deletionGracePeriodSeconds: 600 });
     expect(planAt(125, [asked])).toEqual({ ...nothing, waiting: ['terminating'] });
