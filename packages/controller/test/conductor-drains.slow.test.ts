@@ -49,25 +49,39 @@ it('only selects without the right to evict, and says so', async () => {
 });
 
 it.each([
-  ['only selects behind a proxy that does not know evictions', '404 page not found', ['a']],
-  ['keeps draining if the server misses a pod that the cache still shows', 'pods "vm" not found', []],
-])('%s', async (_, answer, selections) => {
-  pool.cluster.faults.add({ match: { subresource: 'eviction' }, effect: { type: 'error', code: 404, message: answer } });
-  await pool.start();
-  await pool.wait(50_000);
-  expect([pool.selections, pool.warnings.includes('the server does not offer evictions')]).toEqual([selections, selections.length > 0]);
-});
-
-it.each([
-  ['a proxy answers 404 for a moment', 0, 1],
-  ['the server has answered before', 1, 1000],
-])('keeps draining if %s', async (_, refusals, times) => {
-  if (refusals > 0) refuseEvictions(429, refusals);
-  pool.cluster.faults.add({ match: { subresource: 'eviction' }, times, effect: { type: 'error', code: 404, message: 'page not found' } });
-  refuseEvictions(429);
-  await pool.start();
+  [404, '404 page not found'],
+  [404, 'pods "vm" not found'],
+  [403, 'blocked by the gateway'],
+  [502, 'bad gateway'],
+])('keeps asking while evictions are answered with %d %j, and selects the node once it is empty', async (code, answer) => {
+  let isFailing = true;
+  const evict: KubeClient['evict'] = (...request) => {
+    if (isFailing)
+      pool.cluster.faults.add({ match: { subresource: 'eviction' }, times: 1, effect: { type: 'error', code, message: answer } });
+    return pool.target.evict(...request);
+  };
+  await pool.start({ target: { ...pool.target, evict } });
   await pool.wait(120_000);
   expect([pool.selections, hasPod(), isCordoned()]).toEqual([[], true, true]);
+  isFailing = false;
+  await pool.until(() => pool.selections.length > 0);
+  expect(hasPod()).toBe(false);
+});
+
+it('does not hand a pod over at a stated timeout if a proxy has answered its evictions', async () => {
+  pool.cluster.faults.add({ match: { subresource: 'eviction' }, effect: { type: 'error', code: 404, message: '404 page not found' } });
+  await pool.start({ policy: { drainTimeout: '1m' } });
+  await pool.wait(120_000);
+  expect([pool.selections, hasPod(), isCordoned()]).toEqual([[], true, true]);
+});
+
+it('hands a pod over at a stated timeout if a webhook has refused its evictions', async () => {
+  refuseEvictions(429);
+  await pool.start({ policy: { drainTimeout: '4m' } });
+  await pool.wait(150_000);
+  expect(pool.selections).toEqual([]);
+  await pool.wait(60_000);
+  expect([pool.selections, hasPod()]).toEqual([['a'], true]);
 });
 
 it('gives the node back when it stops at a damaged record', async () => {

@@ -58,7 +58,7 @@ interface Answer {
   readonly seconds: number;
 }
 
-export const noEvictions = 'the server does not offer evictions';
+const notPassedOn = 'the eviction was answered with 404; a proxy may not be passing it on';
 
 export function answerOf(result: EvictionOutcome): Answer {
   const { message = '' } = 'error' in result ? result.error : 'message' in result ? result : {};
@@ -70,7 +70,7 @@ export function answerOf(result: EvictionOutcome): Answer {
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
-      if (message !== '') return { outcome: 'error', detail: noEvictions, seconds: acceptedRetrySeconds };
+      if (message !== '') return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
       // A stale cache still shows the pod. Without an answer, the eviction would be repeated without a pause.
       return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
     case 'accepted':

@@ -145,7 +145,7 @@ function manualPool(
     async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, evictions, heartbeats, otherNodes, replicas }) {
       const facts = { isAfterGap, unwritable, answers: dryRun === undefined ? answers : undefined, replicas: await replicas(objects) };
       const snapshot = { ...objects, pool, ...facts, heartbeats, otherNodes: otherNodes(), isStagingDenied: unused.wasDenied('stage') };
-      const mayDrain = await unused.mayDrain(evictions, objects.pods);
+      const mayDrain = await unused.mayDrain(evictions);
       const found = planConductor({ ...snapshot, evictions: mayDrain ? evictions : undefined }, policy, now);
       const forPolicy = isFirst ? runningPolicyWrites(snapshot, found, policy) : [];
       // The plan still waits for the checks and hooks that this write takes out of the record.

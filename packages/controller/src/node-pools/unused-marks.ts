@@ -1,9 +1,8 @@
-import { marks, type Node, type Pod, resources } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, listAll, missingAccess, systemClock } from '@gardener-inplace/kube-runtime';
 import type { ConductorPlan, ConductorSnapshot, ConductorWrite, EvictionAnswer } from '@gardener-inplace/rollout';
 import { conductorLease, readConductorRecord, withdrawalWrites } from '@gardener-inplace/rollout/conductor';
-import { noEvictions } from '../loop/eviction-memory.js';
 import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
@@ -19,7 +18,7 @@ export interface UnusedMarks {
   /** Whether writes with this purpose were just denied. */
   wasDenied(purpose: string): boolean;
   /** Whether the conductor may cordon nodes and evict pods. */
-  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>, pods: readonly Pod[]): Promise<boolean>;
+  mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>): Promise<boolean>;
   /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
   withdraw(): Promise<void>;
 }
@@ -44,7 +43,6 @@ const optional: Readonly<Record<string, (node: string) => readonly [what: string
 const evictionRule = { apiGroups: [''], resources: ['pods/eviction'], verbs: ['create'] };
 
 const retryMilliseconds = 60_000;
-const unservedMilliseconds = 5000;
 /** Well within the 30 seconds that a pod has to stop. */
 const withdrawMilliseconds = 10_000;
 /** Kubelets and other conductors write too. */
@@ -56,7 +54,6 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   let mayBeMarked = false;
   let mayBeCordoned = false;
   let hasBegun = false;
-  let [isServed, firstRetry] = [false, Infinity];
   let review = { at: -Infinity, mayEvict: dryRun === 'client' };
 
   /** Returns why marks may be left. */
@@ -98,19 +95,8 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       return true;
     },
     wasDenied,
-    async mayDrain(evictions, pods) {
-      // A single 404 may be a passing fault of a proxy, and any other answer settles the question.
-      isServed ||= Object.values(evictions).some(({ detail, outcome }) => detail !== noEvictions && outcome !== 'forbidden');
-      const answers = isServed ? [] : pods.flatMap(({ metadata }) => own(evictions, metadata?.uid ?? '') ?? []);
-      const retries = answers.filter(({ detail }) => detail === noEvictions).map(({ retryAt }) => Date.parse(retryAt));
-      firstRetry = Math.min(firstRetry, ...retries);
-      if (retries.some((time) => time >= firstRetry + unservedMilliseconds)) {
-        if (review.mayEvict) {
-          onWarning?.(noEvictions);
-          await this.withdraw();
-        }
-        review = { at: clock.monotonic(), mayEvict: false };
-      }
+    async mayDrain(evictions) {
+      // Only the server's word on the right counts. Failed evictions prove nothing, and a selection ends in force.
       const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
       if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
         // Without an answer the conductor tries, because a drain can be called off and a selection cannot.
