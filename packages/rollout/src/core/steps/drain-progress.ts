@@ -2,11 +2,8 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { type DrainNote, drainNoteOf, isDenial } from '@gardener-inplace/node-state/internal';
 import { causeOf } from '../../drain/budgets.js';
-import { isReplaced } from '../../drain/evictions.js';
 import { evictionIntervalMilliseconds } from '../../drain/force.js';
 import { whyLeaving } from '../../drain/plan.js';
-import { clocksDifferByMilliseconds } from '../../drain/pods.js';
-import { refusalOf } from '../../node/history.js';
 import { annotateNode } from '../../objects/write.js';
 import { countOf, isTerminating, own, podName } from '../../objects/helpers.js';
 import { minute, timeoutOf } from '../../objects/time.js';
@@ -15,6 +12,7 @@ import type { StuckPod } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import { askingOf } from './drain-gaps.js';
+import { patienceWith } from './drain-patience.js';
 
 /** After so long without progress, critical pods pass a refused pod: it may be waiting for them. */
 export const refusedMilliseconds = minute;
@@ -38,22 +36,10 @@ export function clockOf(rollout: RolloutContext, each: RolloutNode, since: strin
   const steps = 2 * remaining.length - countOf(remaining, isTerminating);
   const isAhead = !isForced && steps < (note.steps ?? Infinity);
   const progressAt = isAhead && note.steps !== undefined ? time : notedAt;
-  const deadline = Math.min(progressAt + patience * patienceFactor(rollout, each, remaining), windowEnd);
+  const deadline = Math.min(progressAt + patienceWith(rollout, each, { remaining, note, progressAt, patience }), windowEnd);
   const forcedAt = forcedAfter(progressAt);
   return { time, begun, note, asking, timeout, windowEnd, notedAt, isForced, steps, isAhead, progressAt, deadline, forcedAt };
 }
-
-/** How many times the default timeout a drain may stand still. A timeout that the user has stated is never extended. */
-function patienceFactor({ policy }: RolloutContext, each: RolloutNode, remaining: readonly Pod[]): number {
-  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
-  if (!isDefault) return 1;
-  // Jobs that outlast the default would take turns on the node for ever, since a new one lands whenever it is given back.
-  const { at = '', count = 0 } = refusalOf(each.node) ?? {};
-  const hasNewJob = remaining.some((pod) => !isReplaced(pod) && createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds);
-  return hasNewJob ? 2 ** Math.min(count, 3) : 1;
-}
-
-const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');
 
 type Clock = ReturnType<typeof clockOf>;
 

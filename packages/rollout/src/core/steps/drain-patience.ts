@@ -1,0 +1,66 @@
+// When a drain that stands still waits longer than the default timeout, because giving the node back would only repeat the disruption.
+import type { Pod } from '@gardener-inplace/api';
+import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
+import { covers } from '../../drain/budgets.js';
+import { isReplaced } from '../../drain/evictions.js';
+import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { refusalOf } from '../../node/history.js';
+import { controllerOf, isTerminating, own, podName } from '../../objects/helpers.js';
+import { minute } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
+
+/** How long an operator may wait for one restarted pod to catch up before it restarts the next. */
+const catchUpMilliseconds = 8 * 60 * minute;
+/** Pods that were created closer together were deployed together, which says nothing about their operator. */
+const deployMilliseconds = 30 * minute;
+
+/** Times are milliseconds. */
+interface Standstill {
+  readonly remaining: readonly Pod[];
+  readonly note: DrainNote;
+  readonly progressAt: number;
+  /** The drain's timeout. */
+  readonly patience: number;
+}
+
+/** How long the drain may stand still, in milliseconds. A timeout that the user has stated is never extended. */
+export function patienceWith(rollout: RolloutContext, each: RolloutNode, { remaining, note, progressAt, patience }: Standstill): number {
+  const { policy } = rollout;
+  const isDefault = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !policy.isDrainTimeoutStated && !each.settings.drainTimeout;
+  if (!isDefault) return patience;
+  const operated = remaining.filter((pod) => isLeftToOperator(rollout, each.name, pod, note));
+  // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod that it was asked for.
+  const { at = '', count = 0 } = refusalOf(each.node) ?? {};
+  const isNew = (pod: Pod): boolean => createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
+  const hasNewPod = remaining.some((pod) => isNew(pod) && (!isReplaced(pod) || operated.includes(pod)));
+  const restarts = operated.flatMap((pod) => restartsBeside(rollout, each.name, pod));
+  // Later restarts do not count, so the wait has an end.
+  const caughtUpAt = Math.min(progressAt, Math.max(...restarts)) + catchUpMilliseconds;
+  return Math.max(patience * (hasNewPod ? 2 ** Math.min(count, 3) : 1), caughtUpAt - progressAt);
+}
+
+const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');
+
+/**
+ * Whether the pod is refused in the way of operators that restart their pods themselves: by a webhook or a closed budget. They manage
+ * pods that have an identity, so not those of a Deployment. Strimzi's Drain Cleaner is one.
+ */
+function isLeftToOperator({ cluster, disruptions }: RolloutContext, node: string, pod: Pod, { refusal }: DrainNote): boolean {
+  const kind = controllerOf(pod)?.kind;
+  if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod)) return false;
+  const answer = own(cluster.evictions, pod.metadata?.uid ?? '') ?? (refusal?.pod === podName(pod) ? refusal : undefined);
+  const isClosed = disruptions.on(node).some((each) => each.pod === pod && each.blocker?.code === 'IMPOSSIBLE_BUDGET');
+  return isClosed || isDenial(answer?.detail ?? '');
+}
+
+/** When other pods of the same controller or budget were restarted. That shows that such pods can leave, and what this one may wait for. */
+function restartsBeside({ cluster, disruptions }: RolloutContext, node: string, pod: Pod): readonly number[] {
+  const budgets = disruptions.on(node).find((each) => each.pod === pod)?.budgets ?? [];
+  const isPeer = (other: Pod): boolean =>
+    controllerOf(other)?.uid === controllerOf(pod)?.uid || budgets.some((budget) => covers(budget, other));
+  return [...(cluster.pods ?? []), ...(cluster.otherPods ?? [])]
+    .filter((other) => Boolean(other.spec?.nodeName) && isPeer(other))
+    .map(createdAt)
+    .filter((created) => created > createdAt(pod) + deployMilliseconds);
+}
