@@ -18,7 +18,7 @@ import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { judgeConducted } from './reasons.js';
 import type { ConductorRecord } from './record.js';
 import { hasPolicy, withSettings } from './running-policy.js';
-import { deadlineOf, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
+import { deadlineOf, handingOver, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
 import { courseOf, nodeStatuses, withEvidence } from './status.js';
 import type { ConductorPlan, ConductorSnapshot, DrainingPlan, DrainingSnapshot, DrainingWrite } from './types.js';
 import { type ConductorView, viewConductor } from './view.js';
@@ -87,24 +87,24 @@ export function decideConductor(
   const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
-  const record = nextRecord(view, starting, gate, judged.clock, policy, now, drains);
+  const leavers = view.otherNodes.filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner).map(observeNode);
+  const draining: readonly DrainingWrite[] = !stored.ok
+    ? []
+    : [...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)), ...leavers.flatMap((seen) => releaseWrites(seen, view.owner))];
+  const drained = draining.filter(({ purpose }) => purpose === 'select').map(({ object }) => object.name);
+  const record = nextRecord(view, starting, drained, gate, judged.clock, policy, now, drains);
   const isChanged = record !== undefined && stored.ok && record !== stored.value;
   // By the stored soak, so that conductors with different ones don't undo each other's writes.
   const isSoaking = gate.progress !== undefined && !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking || gate.isTrialDue === true ? gate.progress!.canaries : [];
   const { open, close } = closingWrites(view, snapshot.pool, gate, now);
-  const leavers = view.otherNodes.filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner).map(observeNode);
-  const draining = (): readonly DrainingWrite[] => [
-    ...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)),
-    ...leavers.flatMap((seen) => releaseWrites(seen, view.owner)),
-  ];
   const rest = [
     ...view.nodes.filter((seen) => seen.hasStraySelection).map((seen) => labelWrite('remove-stray-selection', seen)),
     ...(isChanged ? [recordWrite(snapshot.pool, snapshot.lease ? readableMetadata(snapshot.lease) : undefined, record)] : []),
     ...starting.map((seen) => (drains ? cordonWrite(seen, view.owner, now) : labelWrite('select', seen))),
     // A write to a waiting node would make its selection fail.
     ...view.nodes.flatMap((seen) => (stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [])),
-    ...(stored.ok ? draining() : []),
+    ...draining,
   ];
   // A slot is free only once its node is open. A second write to a node would conflict. Closing comes last, because it may be denied.
   const patched = new Set<string | undefined>();
@@ -164,6 +164,7 @@ function waitingFor(names: readonly string[], { unwritable, stalled }: Conductor
 function nextRecord(
   view: ConductorView,
   starting: readonly ObservedNode[],
+  drained: readonly string[],
   gate: Starts,
   clock: Clock,
   policy: PoolPolicy,
@@ -173,9 +174,10 @@ function nextRecord(
   const { record, stored, maxUnavailable } = view;
   if (record === undefined || !stored.ok) return undefined;
   const added = starting.map((seen) => ({ ...newSlot(seen, now), ...(drains && { isDraining: true }) }));
-  const slots = [...record.slots.filter(({ node }) => !gate.start.includes(node)), ...added].map((slot) =>
-    gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot,
-  );
+  const kept = record.slots
+    .filter(({ node }) => !gate.start.includes(node))
+    .map((slot) => (drained.includes(slot.node) ? handingOver(slot, now) : slot));
+  const slots = [...kept, ...added].map((slot) => (gate.progress?.canaries.includes(slot.node) ? { ...slot, isCanary: true } : slot));
   const endedAt = record.endedAt ?? (slots.length === 0 && gate.progress === undefined ? now : undefined);
   const next = { ...record, slots, endedAt, progress: gate.progress && formatProgress(gate.progress) };
   // What is planned depends on the policy. So that conductors do not undo each other's writes, only one with the stored policy stops the clock.

@@ -72,6 +72,12 @@ function currentRollout(stored: ConductorRecord | undefined, nodes: NodesByName,
 export const isPending = (slot: ConductorSlot, seen: ObservedNode | undefined): boolean =>
   seen !== undefined && isWaiting(seen) && seen.node.metadata?.resourceVersion === slot.resourceVersion;
 
+/** Notes that a drain is over. The record is stored before the label that hands the node over. */
+export const handingOver = (slot: ConductorSlot, now: string): ConductorSlot => ({ ...slot, drainedAt: slot.drainedAt ?? now });
+
+/** Whether the stored slot proves that the conductor has not handed its node over, so that no update has begun. */
+export const isOnlyDrained = ({ isDraining, drainedAt }: ConductorSlot): boolean => isDraining === true && drainedAt === undefined;
+
 /** Labels also disappear when a change is reverted. That frees the slot, but is not a success. */
 export const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): boolean =>
   success !== undefined && success !== slot.earlierSuccess && slot.isSuperseded !== true;
