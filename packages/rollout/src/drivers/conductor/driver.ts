@@ -18,7 +18,7 @@ import { readStall } from '../../core/record/stall.js';
 import type { Driver, Pool, RolloutContext } from '../../core/types.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { type ConductedUpdate, conductorLease, type ConductorRecord, recordAnnotation } from './record.js';
-import { failureOf, hasSucceeded, seemsAutomatic } from './slots.js';
+import { failureOf, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.js';
 import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
@@ -97,7 +97,14 @@ export function rolloutOfConductor(
     recordsAll: true,
     staging: stages ? {} : undefined,
     restartsOpenNodes: snapshot.isAfterGap === true,
-    removalOf: (name, uid) => (byName.has(name) ? (isRemovedOnPurpose(byName.get(name)!, uid) ? 'intended' : undefined) : absence),
+    removalOf(name, uid) {
+      const seen = byName.get(name);
+      const hasLeft = seen === undefined || seen.node.metadata?.uid !== uid;
+      // Its going says nothing about an update that had not begun.
+      if (hasLeft && before?.slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot))) return 'intended';
+      if (seen === undefined) return absence;
+      return isRemovedOnPurpose(seen, uid) ? 'intended' : undefined;
+    },
     deadlineOf: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
   };
   return createRollout(pool, driver, policy, now);
