@@ -10,7 +10,7 @@ import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgres
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
-import { drainOrdersOf } from './call-off.js';
+import { drainOrdersOf } from './drain-orders.js';
 import { decideCalls } from './calls/calls.js';
 import { closingTimes } from './closing.js';
 import { policyBlocker } from './gates.js';

@@ -11,7 +11,7 @@ import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
-import { awaitedTrial } from '../gates/call-off.js';
+import { awaitedTrial } from '../steps/call-off.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 

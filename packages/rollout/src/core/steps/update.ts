@@ -7,7 +7,7 @@ import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { minute, timeoutOf } from '../../objects/time.js';
-import { awaitedTrial, whyCalledOff } from '../gates/call-off.js';
+import { awaitedTrial, whyCalledOff } from './call-off.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { drainOf } from './drain.js';

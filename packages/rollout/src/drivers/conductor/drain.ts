@@ -8,7 +8,7 @@ import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
-import { awaitedTrial, whyCalledOff } from '../../core/gates/call-off.js';
+import { awaitedTrial, whyCalledOff } from '../../core/steps/call-off.js';
 import { drainOf } from '../../core/steps/drain.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { ObservedNode } from './observe.js';

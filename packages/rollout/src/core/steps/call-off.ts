@@ -1,0 +1,32 @@
+// Applies `DrainOrders` to one node.
+import { hasOpenAttempt } from '../../node/history.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { isByPerson, type RolloutNode } from '../node.js';
+import type { RolloutContext } from '../types.js';
+import { drainOf } from './drain.js';
+
+/** A node that may be half updated has to go on, and a person has chosen its time. */
+const isOurs = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
+
+const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
+  record?.progress?.trial?.givesBack === true && record.progress.trial.node === name;
+
+/** Why a drain is called off. */
+export function whyCalledOff(rollout: RolloutContext, each: RolloutNode): string | undefined {
+  if (!isOurs(each)) return undefined;
+  const { harm, fixes, retrial } = rollout.starts().drains;
+  if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : harm;
+  if (retrial !== each.name) return harm ?? 'its pods have been tried on the updated nodes';
+  // A conductor's force would hand the node over to its update.
+  return drainOf(rollout, each)?.plan.force === undefined ? undefined : 'no pod is deleted for a trial';
+}
+
+/** Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods that were read from the server. */
+export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const stored = rollout.record?.progress?.trial;
+  const { trial, doubt, fixes } = rollout.starts().drains;
+  const triesCanary = stored?.node === each.name && stored.outcome === undefined && rollout.rules().canary > 0;
+  if (triesCanary || isRetrial(rollout, each))
+    return trial ?? blocked('CANARY_TRIAL', 'its pods have been tried on the updated nodes, which is recorded next');
+  return isOurs(each) && !fixes.includes(each.name) ? doubt : undefined;
+}
