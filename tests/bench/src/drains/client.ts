@@ -2,22 +2,47 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { createEvictionMemory } from '@gardener-inplace/controller';
 import type { Write } from '@gardener-inplace/rollout';
-import type { ModelBudget, ModelPod, World } from './world.js';
+import { type ModelBudget, type ModelContainer, type ModelPod, ownerOf, type Trouble, type World } from './world.js';
 
 const [namespace, hostname] = ['apps', 'kubernetes.io/hostname'];
-const apiVersions: Readonly<Record<string, string>> = { ReplicaSet: 'apps/v1', StatefulSet: 'apps/v1', Job: 'batch/v1' };
+const apiVersions: Readonly<Record<string, string>> = {
+  ReplicaSet: 'apps/v1',
+  StatefulSet: 'apps/v1',
+  DaemonSet: 'apps/v1',
+  Job: 'batch/v1',
+};
+const waits: Readonly<Partial<Record<Trouble, string>>> = {
+  crashes: 'CrashLoopBackOff',
+  'no-image': 'ImagePullBackOff',
+  stuck: 'ContainerCreating',
+};
+
+function containerStatusOf(time: World['time'], { trouble, restarts, lastExit }: ModelContainer, ready: boolean) {
+  const reason = trouble && waits[trouble];
+  const exit = lastExit?.isByReboot ? { exitCode: 255, reason: 'Unknown' } : { exitCode: 1, reason: 'Error' };
+  return {
+    name: 'main',
+    ready,
+    restartCount: restarts,
+    state: reason === undefined ? { running: {} } : { waiting: { reason } },
+    ...(lastExit && { lastState: { terminated: { ...exit, finishedAt: time(lastExit.at) } } }),
+  };
+}
 
 function podOf({ time, minute }: World, pod: ModelPod): Pod {
-  const { name, uid, app, role, home, node, kind = 'ReplicaSet', grace = 0.5, goneAt, readyAt, createdAt } = pod;
+  const { name, uid, app, role, home, node, kind = 'ReplicaSet', grace = 0.5, goneAt, readyAt, createdAt, revision, container } = pod;
   const isReady = readyAt <= minute;
+  const changedAt = isReady ? readyAt : (container?.unreadySince ?? createdAt);
+  const isPending = container?.restarts === 0 && (container.trouble === 'stuck' || container.trouble === 'no-image');
+  const owner = ownerOf(pod);
   return {
     metadata: {
       name,
       namespace,
       uid,
       creationTimestamp: time(createdAt),
-      labels: { app, role, home },
-      ownerReferences: [{ apiVersion: apiVersions[kind] ?? 'operator.example/v1', kind, name: app, uid: app, controller: true }],
+      labels: { app, role, home, ...(revision !== undefined && { 'pod-template-hash': revision }) },
+      ownerReferences: [{ apiVersion: apiVersions[kind] ?? 'operator.example/v1', kind, name: owner, uid: owner, controller: true }],
       ...(goneAt !== undefined && { deletionTimestamp: time(goneAt), deletionGracePeriodSeconds: grace * 60 }),
       ...(pod.isMoving && { annotations: { 'descheduler.alpha.kubernetes.io/eviction-in-progress': 'true' } }),
     },
@@ -34,8 +59,9 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
       node === undefined
         ? { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] }
         : {
-            phase: 'Running',
-            conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False', lastTransitionTime: time(isReady ? readyAt : createdAt) }],
+            phase: isPending ? 'Pending' : 'Running',
+            conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False', lastTransitionTime: time(changedAt) }],
+            ...(container && { containerStatuses: [containerStatusOf(time, container, isReady)] }),
           },
   };
 }
@@ -69,7 +95,7 @@ export function clientOf(world: World) {
   const cache = new Map<string, Pod>();
 
   function cachedPod(pod: ModelPod): Pod {
-    const key = [pod.uid, pod.role, pod.node, pod.readyAt <= world.minute, pod.goneAt, pod.isMoving].join();
+    const key = [pod.uid, pod.role, pod.node, pod.readyAt <= world.minute, pod.goneAt, pod.isMoving, JSON.stringify(pod.container)].join();
     if (!cache.has(key)) cache.set(key, podOf(world, pod));
     return cache.get(key)!;
   }
@@ -94,7 +120,7 @@ export function clientOf(world: World) {
       case 'check-gone':
         return pod === undefined && store.get(plural, name)?.metadata?.uid !== write.uid;
       case 'check-drained':
-        return world.podsOn(name).length === 0;
+        return world.podsToDrain(name).length === 0;
     }
   }
 

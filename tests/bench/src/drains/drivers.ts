@@ -1,43 +1,55 @@
 // The ways to update a world: the shell loop, and each kind of pool through its public planner.
-import { type InPlacePool, type Machine, type MachineDeployment, type MachineSet, marks } from '@gardener-inplace/api';
-import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
+import { type InPlacePool, type Machine, type MachineDeployment, type MachineSet, marks, type Result } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import {
+  type ConductorPlan,
   type ConductorSnapshot,
   explain,
+  nodePools,
   type NodesPlan,
   planConductor,
   planNodes,
   planPool,
   type PoolSnapshot,
+  type PoolStatus,
+  type SetAside,
+  setAsideWrite,
+  type Write,
 } from '@gardener-inplace/rollout';
+import { statusOfPool } from '@gardener-inplace/rollout/machines';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { poolOf } from '../comparisons/pool-plan.js';
+import { cordon, drainAndReboot, machineControllerOf, runAgents, selectByHand } from './actors.js';
 import { clientOf } from './client.js';
 import type { World } from './world.js';
 
-/** Returns a function that acts for one minute, and says whether the rollout is complete. */
-export type Driver = (world: World, maxUnavailable: number) => () => boolean;
-type Orchestration = 'Auto' | 'Manual';
-
-const cordon = (world: World, name: string, unschedulable: true | null) => world.store.patch('nodes', name, { spec: { unschedulable } });
-const label = (world: World, name: string, labels: object) => world.store.patch('nodes', name, { metadata: { labels } });
-const hasLabel = (world: World, name: string, key: string): boolean => world.node(name).metadata?.labels?.[key] !== undefined;
-
-function drainAndReboot(world: World, name: string): void {
-  if (world.isDown(name)) return;
-  cordon(world, name, true);
-  for (const pod of world.podsOn(name)) world.evict(pod);
-  if (world.podsOn(name).length === 0) world.reboot(name);
+export interface Rollout {
+  /** Acts for one minute, and says whether the rollout is complete. It follows the world's target. */
+  readonly act: () => boolean;
 }
 
+/** A rollout that a person can read and steer. */
+export interface Pool extends Rollout {
+  /** Only after `act`. */
+  readonly status: () => PoolStatus;
+  /** Takes a node or a workload. Returns the code of the error if the pool refuses. */
+  readonly setAside: (name: string, decision: SetAside | undefined) => string | undefined;
+}
+
+type Canary = { readonly canary?: number; readonly soak?: string };
+export type Driver<T extends Rollout = Rollout> = (world: World, maxUnavailable: number, policy?: Canary) => T;
+type Orchestration = 'Auto' | 'Manual';
+
 /** For each node in turn: `kubectl drain` without a timeout, reboot, uncordon. */
-export const loop: Driver = (world) => () => {
-  for (const name of world.names.filter(world.isUpdated)) cordon(world, name, null);
-  const next = world.names.find((name) => !world.isUpdated(name));
-  if (next !== undefined) drainAndReboot(world, next);
-  return next === undefined;
-};
+export const loop: Driver = (world) => ({
+  act() {
+    for (const name of world.names.filter(world.isUpdated)) cordon(world, name, null);
+    const next = world.names.find((name) => !world.isUpdated(name));
+    if (next !== undefined) drainAndReboot(world, next);
+    return next === undefined;
+  },
+});
 
 /** Programs react to each other within seconds, so a minute has passes until nothing is written. */
 function settle(world: World, pass: () => boolean): void {
@@ -45,28 +57,34 @@ function settle(world: World, pass: () => boolean): void {
   throw new Error(`the planner does not stop writing in minute ${world.minute}`);
 }
 
-function runAgents(world: World): void {
-  for (const name of world.names.filter((each) => world.isCordoned(each) && !world.isDown(each))) {
-    const { phase } = decodeNode(world.node(name));
-    if (phase !== 'Ready' && phase !== 'Updating') continue;
-    const next = transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
-      now: world.time(),
-    });
-    if (next.ok && clientOf(world).send(next.patches) && phase === 'Ready') world.reboot(name);
+/** A decision may take two writes, so this asks until there is none. */
+function decide(ask: () => Result<Write | undefined>, send: (writes: readonly Write[]) => unknown): string | undefined {
+  for (let count = 0; count < 3; count += 1) {
+    const result = ask();
+    if (!result.ok) return result.error.code;
+    if (result.value === undefined) return undefined;
+    send([result.value]);
   }
+  throw new Error('setAsideWrite does not stop writing');
 }
 
-/** A person selects nodes in the loop's order, up to the limit. They select none twice. */
-function selectByHand(world: World, limit: number): void {
-  for (const name of world.names.filter((each) => !world.isUpdated(each) || world.isCordoned(each)).slice(0, limit))
-    if (hasLabel(world, name, marks.candidate) && !hasLabel(world, name, 'chosen'))
-      label(world, name, { [marks.selected]: 'true', chosen: 'true' });
+const leaseOf = ({ store }: World) => store.list<ConductorSnapshot['lease']>('leases')[0];
+
+/** Gardener passes a new version on to the MachineDeployment, and a person who deletes a node scales it down. */
+function followWorld({ store, names, target }: World): void {
+  for (const { metadata } of store.list<Machine>('machines'))
+    if (!names.includes(metadata!.labels!['node']!)) store.table('machines').delete(metadata!.name!);
+  const { spec } = store.list<MachineDeployment>('machinedeployments')[0]!;
+  const name = `metal-v${target}`;
+  if (spec.replicas === names.length && spec.template.spec?.class?.name === name) return;
+  store.patch('machinedeployments', 'pool', { spec: { replicas: names.length, template: { spec: { class: { name } } } } });
 }
 
 const machines =
-  (orchestrationType: Orchestration): Driver =>
-  (world, maxUnavailable) => {
-    const [{ store }, { read, send }] = [world, clientOf(world)];
+  (orchestrationType: Orchestration): Driver<Pool> =>
+  (world, maxUnavailable, policy = {}) => {
+    const { store } = world;
+    const { read, send } = clientOf(world);
     const pool = poolOf(world.names.length);
     const objects = { machinedeployments: pool.deployments, machinesets: pool.machineSets, machines: pool.machines };
     for (const [plural, list] of Object.entries(objects)) for (const each of list) store.create(plural, each, world.time(-1440));
@@ -80,105 +98,116 @@ const machines =
       machineSets: store.list<MachineSet>('machinesets'),
       machines: store.list<Machine>('machines'),
     });
-    return () => {
-      settle(world, () => {
-        runAgents(world);
-        if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
-        return planPool(snapshot(), {}, world.time())
-          .map(({ writes }) => send(writes))
-          .includes(true);
-      });
-      return world.names.every(world.isUpdated) && explain(snapshot(), {}, world.time()).isComplete;
+    const named = () => ({ namespace: 'shoot', name: 'pool', snapshot: snapshot() });
+    return {
+      act() {
+        followWorld(world);
+        settle(world, () => {
+          runAgents(world);
+          if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
+          return planPool(snapshot(), policy, world.time())
+            .map(({ writes }) => send(writes))
+            .includes(true);
+        });
+        return world.names.every(world.isUpdated) && explain(snapshot(), policy, world.time()).isComplete;
+      },
+      status: () => statusOfPool(snapshot(), policy, world.time()),
+      setAside: (name, decision) =>
+        decide(() => setAsideWrite(named(), name, decision, { now: world.time(), lease: leaseOf(world) }), send),
     };
   };
 
-/** machine-controller-manager drains a selected node, and deletes what is left after two hours. */
-function machineControllerOf(world: World): () => void {
-  const selectedAt = new Map<string, number>();
-  const report = (name: string, reason: string): void => world.setCondition(name, marks.inPlaceCondition, 'True', reason);
-  for (const name of world.names) {
-    label(world, name, { [marks.pool]: 'pool', [marks.candidate]: 'true' });
-    world.store.patch('nodes', name, { spec: { taints: [{ key: marks.preferNoSchedule, value: 'True', effect: 'PreferNoSchedule' }] } });
-    report(name, 'CandidateForUpdate');
-  }
-  return () => {
-    for (const name of world.names.filter((each) => hasLabel(world, each, marks.selected) && !world.isDown(each))) {
-      if (world.isUpdated(name)) {
-        const taints = world.node(name).spec?.taints?.filter(({ key }) => key !== marks.preferNoSchedule);
-        world.store.patch('nodes', name, { spec: { taints, unschedulable: null } });
-        label(world, name, { [marks.candidate]: null, [marks.selected]: null });
-        report(name, 'UpdateSuccessful');
-        continue;
-      }
-      if (!selectedAt.has(name)) {
-        selectedAt.set(name, world.minute);
-        report(name, 'SelectedForUpdate');
-      }
-      if (world.minute - selectedAt.get(name)! > 120) world.reboot(name);
-      else drainAndReboot(world, name);
-      if (world.isDown(name)) report(name, 'ReadyForUpdate');
-    }
+const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
+  const { read, send } = clientOf(world);
+  const reconcileMachines = machineControllerOf(world);
+  let plan: Pick<ConductorPlan, 'state' | 'poolStatus'> | undefined;
+  return {
+    act() {
+      settle(world, () => {
+        reconcileMachines();
+        const snapshot = { ...read(), otherNodes: [], pool: 'pool', lease: leaseOf(world) };
+        const { writes, state, poolStatus } = planConductor(snapshot, { ...policy, maxUnavailable }, world.time());
+        plan = { state, poolStatus };
+        send(writes);
+        return writes.length > 0;
+      });
+      return plan!.state === 'done';
+    },
+    status: () => plan!.poolStatus,
+    setAside: (name, decision) =>
+      decide(() => setAsideWrite(nodePools(read())[0]!, name, decision, { now: world.time(), lease: leaseOf(world) }), send),
   };
+};
+
+const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
+  const { read, send } = clientOf(world);
+  const decisions = new Map<string, SetAside>();
+  let plan: NodesPlan | undefined;
+  return {
+    act() {
+      settle(world, () => {
+        runAgents(world);
+        const record = plan?.record;
+        const snapshot = { ...read(), otherNodes: [], target: `v${world.target}`, record, setAside: Object.fromEntries(decisions) };
+        plan = planNodes(snapshot, { ...policy, maxUnavailable }, world.time());
+        return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record;
+      });
+      return plan!.isComplete;
+    },
+    status: () => plan!.poolStatus,
+    setAside(name, decision) {
+      if (decision === undefined) decisions.delete(name);
+      else decisions.set(name, decision);
+      return undefined;
+    },
+  };
+};
+
+/** Agents report every six hours, after a reboot, and when the pool has changed. */
+function reportHosts(world: World, pool: InPlacePool, hasChanged: boolean): void {
+  const isDue = (name: string): boolean => hasChanged || world.minute % 360 === 0 || world.bootsAt.get(name) === world.minute;
+  for (const name of world.names.filter(isDue)) {
+    const { revision } = assignmentOf(world.node(name), [pool]);
+    const report = JSON.stringify({ revision, state: world.isUpdated(name) ? 'up-to-date' : 'outdated', at: world.time() });
+    world.store.patch('nodes', name, { metadata: { annotations: { [marks.hostReport]: report } } });
+  }
 }
 
-const conductor: Driver = (world, maxUnavailable) => {
-  const [{ read, send }, reconcileMachines] = [clientOf(world), machineControllerOf(world)];
-  let isComplete = false;
-  return () => {
-    settle(world, () => {
-      reconcileMachines();
-      const [lease] = world.store.list<ConductorSnapshot['lease']>('leases');
-      const { state, writes } = planConductor({ ...read(), otherNodes: [], pool: 'pool', lease }, { maxUnavailable }, world.time());
-      isComplete = state === 'done';
-      send(writes);
-      return writes.length > 0;
-    });
-    return isComplete;
-  };
-};
-
-const nodes: Driver = (world, maxUnavailable) => {
-  const { read, send } = clientOf(world);
-  let plan: NodesPlan | undefined;
-  return () => {
-    settle(world, () => {
-      runAgents(world);
-      const record = plan?.record;
-      plan = planNodes({ ...read(), otherNodes: [], target: 'v2', record }, { maxUnavailable }, world.time());
-      return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record;
-    });
-    return plan!.isComplete;
-  };
-};
-
 const inPlacePool =
-  (orchestrationType: Orchestration): Driver =>
-  (world, maxUnavailable) => {
+  (orchestrationType: Orchestration): Driver<Pool> =>
+  (world, maxUnavailable, policy) => {
     const { read, send } = clientOf(world);
     let pool: InPlacePool = {
       metadata: { name: 'pool', generation: 1 },
-      spec: { nodeSelector: {}, upToDate: ['check'], reboot: 'Always', orchestrationType, policy: { maxUnavailable } },
+      spec: { nodeSelector: {}, upToDate: ['check'], reboot: 'Always', orchestrationType, policy: { ...policy, maxUnavailable } },
     };
-    const { revision } = assignmentOf(world.node('node-0'), [pool]);
-    let isComplete = false;
-    return () => {
-      for (const name of world.names.filter((each) => world.minute % 360 === 0 || world.bootsAt.get(each) === world.minute)) {
-        const report = JSON.stringify({ revision, state: world.isUpdated(name) ? 'up-to-date' : 'outdated', at: world.time() });
-        world.store.patch('nodes', name, { metadata: { annotations: { [marks.hostReport]: report } } });
-      }
-      settle(world, () => {
-        runAgents(world);
-        if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
-        const record = pool.status?.record;
-        const plan = planInPlacePool({ ...read(), pool, pools: [pool], review: { errors: [], refusals: {} } }, world.time());
-        [pool, isComplete] = [{ ...pool, status: plan.status }, plan.isComplete];
-        return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.status.record !== record;
-      });
-      return isComplete;
+    let { target } = world;
+    let plan: ReturnType<typeof planInPlacePool> | undefined;
+    const snapshot = () => ({ ...read(), pool, pools: [pool], review: { errors: [], refusals: {} } });
+    const patchPool = (body: object) => (pool = mergePatch(pool, body) as InPlacePool);
+    const sendToPool = (writes: readonly Write[]) => writes.map((write) => 'body' in write && patchPool(write.body));
+    return {
+      act() {
+        const hasChanged = target !== world.target;
+        target = world.target;
+        if (hasChanged) patchPool({ metadata: { generation: target }, spec: { target: `v${target}` } });
+        reportHosts(world, pool, hasChanged);
+        settle(world, () => {
+          runAgents(world);
+          if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
+          const record = pool.status?.record;
+          plan = planInPlacePool(snapshot(), world.time());
+          pool = { ...pool, status: plan.status };
+          return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.status.record !== record;
+        });
+        return plan!.isComplete;
+      },
+      status: () => plan!.poolStatus,
+      setAside: (name, decision) => decide(() => setAsideWrite(snapshot(), name, decision, { now: world.time() }), sendToPool),
     };
   };
 
-export const kinds: Readonly<Record<string, Driver>> = {
+export const kinds: Readonly<Record<string, Driver<Pool>>> = {
   Machines: machines('Auto'),
   'Machines by hand': machines('Manual'),
   conductor,

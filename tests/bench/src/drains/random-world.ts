@@ -1,17 +1,10 @@
-import { createHash } from 'node:crypto';
 import * as behaviours from './behaviours.js';
+import { picker } from './picker.js';
 import { type PodTemplate, World } from './world.js';
 
 /** A cluster of two to four nodes with one to three behaviours. `recipe` lists them with their arguments. */
 export function randomWorld(seed: number): { readonly world: World; readonly recipe: readonly string[] } {
-  let draws = 0;
-  const pick = <const T>(...choices: readonly T[]): T =>
-    choices[
-      createHash('sha256')
-        .update(`${seed}/${(draws += 1)}`)
-        .digest()
-        .readUInt32BE() % choices.length
-    ]!;
+  const pick = picker(seed);
   const world = new World(pick(2, 3, 3, 4));
   const recipe = [`${world.names.length} nodes`];
   const add = <Args extends unknown[]>(behaviour: (world: World, ...args: Args) => void, ...args: NoInfer<Args>): void => {

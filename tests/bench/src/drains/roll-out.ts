@@ -14,7 +14,7 @@ const stateOf = (world: World): string =>
 /** Returns the minutes until every node is updated and back in service, or Infinity if that takes more than `limit`. */
 export function rollOut(world: World, driver: Driver, limit: number, maxUnavailable = 1): number {
   while (world.minute < 0) world.tick();
-  const act = driver(world, maxUnavailable);
+  const { act } = driver(world, maxUnavailable);
   for (let last = '', changedAt = 0; world.minute <= limit; world.tick()) {
     if (driver !== loop) {
       const state = stateOf(world);

@@ -18,6 +18,20 @@ export interface PodTemplate {
   readonly isLarge?: boolean;
   /** What ties it to its first node. Default: nothing. */
   readonly tie?: 'volume' | 'selector';
+  /** The hash of its template, if a Deployment owns it. */
+  readonly revision?: string;
+}
+
+/** Why a pod is not ready. `stuck` is a sandbox that is never created, and `lost` a node that is down. */
+export type Trouble = 'crashes' | 'no-image' | 'stuck' | 'unready' | 'lost';
+
+/** What a kubelet reports. Only worlds in which pods can fail have it. */
+export interface ModelContainer {
+  readonly trouble?: Trouble | undefined;
+  readonly restarts: number;
+  readonly lastExit?: { readonly at: number; readonly isByReboot: boolean };
+  /** When it stopped being ready. Absent if it never was. */
+  readonly unreadySince?: number;
 }
 
 export interface ModelPod extends PodTemplate {
@@ -30,6 +44,8 @@ export interface ModelPod extends PodTemplate {
   readyAt: number;
   goneAt?: number;
   isMoving?: boolean;
+  landedAt?: number;
+  container?: ModelContainer;
 }
 
 export interface ModelBudget {
@@ -45,6 +61,9 @@ export interface ModelBudget {
 const covers = ({ selector }: ModelBudget, pod: ModelPod): boolean =>
   (['app', 'role', 'home'] as const).every((key) => (selector[key] ?? pod[key]) === pod[key]);
 
+/** The name and UID of the pod's controller. */
+export const ownerOf = ({ app, revision }: PodTemplate): string => (revision === undefined ? app : `${app}-${revision}`);
+
 const refusal = (code: number, message: string): EvictionOutcome => evictionOutcomeOf(new KubeError({ code, reason: '', message }));
 
 export class World {
@@ -55,19 +74,26 @@ export class World {
   room = Infinity;
   rebootMinutes = (_name: string): number => 8;
   readonly store = new Store();
-  readonly names: readonly string[];
+  names: readonly string[];
+  /** The version that a reboot installs. All nodes begin with 1. */
+  target = 2;
   readonly budgets: ModelBudget[] = [];
   /** Each runs once a minute. */
   readonly controllers: (() => void)[] = [];
   /** By app: returns the HTTP status with which it refuses an eviction. */
   readonly webhooks = new Map<string, (pod: ModelPod) => number | undefined>();
-  /** Desired replicas by app. */
+  /** Desired replicas by owner. */
   readonly replicas: Record<string, number> = {};
   /** By node: the minute at which its reboot ends. */
   readonly bootsAt = new Map<string, number>();
+  /** Every update that has begun. */
+  readonly updates: { readonly node: string; readonly version: number; readonly minute: number }[] = [];
+  /** Nodes that are down although they do not reboot. */
+  readonly dead = new Set<string>();
   /** Pods that were deleted, or were on a node when it rebooted. */
   readonly killed: string[] = [];
   private readonly transitions = new Map<string, { isOpen: boolean; at: number }>();
+  private readonly versions = new Map<string, number>();
   private created = 0;
 
   constructor(size: number) {
@@ -81,10 +107,13 @@ export class World {
   time = (minute = this.minute): string => new Date(Date.UTC(2026, 11, 1) + minute * 60_000).toISOString();
   node = (name: string): Node => this.store.get('nodes', name) as Node;
   isCordoned = (name: string): boolean => this.node(name).spec?.unschedulable === true;
-  isUpdated = (name: string): boolean => (this.bootsAt.get(name) ?? Infinity) <= this.minute;
-  isDown = (name: string): boolean => this.bootsAt.has(name) && !this.isUpdated(name);
+  versionOf = (name: string): number => this.versions.get(name) ?? 1;
+  isRebooting = (name: string): boolean => (this.bootsAt.get(name) ?? -Infinity) > this.minute;
+  isUpdated = (name: string): boolean => this.versionOf(name) === this.target && !this.isRebooting(name);
+  isDown = (name: string): boolean => this.isRebooting(name) || this.dead.has(name);
   isHealthy = (pod: ModelPod): boolean => pod.goneAt === undefined && pod.readyAt <= this.minute;
   podsOn = (name: string): ModelPod[] => this.pods.filter(({ node }) => node === name);
+  podsToDrain = (name: string): ModelPod[] => this.podsOn(name).filter(({ kind }) => kind !== 'DaemonSet');
   healthy = (app: string): ModelPod[] => this.pods.filter((pod) => pod.app === app && this.isHealthy(pod));
   currentBudgets = (): ModelBudget[] => this.budgets.filter(({ exists }) => exists?.() ?? true);
 
@@ -130,7 +159,8 @@ export class World {
     const code = this.webhooks.get(pod.app)?.(pod);
     if (code !== undefined) return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
     const budget = this.currentBudgets().find((each) => covers(each, pod));
-    const status = budget && this.statusOf(budget);
+    const isPending = pod.container?.trouble === 'stuck' || pod.container?.trouble === 'no-image';
+    const status = budget && !isPending && this.statusOf(budget);
     if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy)
       return refusal(429, "Cannot evict pod as it would violate the pod's disruption budget.");
     this.stop(pod);
@@ -138,9 +168,21 @@ export class World {
   }
 
   reboot(name: string): void {
-    for (const pod of this.podsOn(name)) this.kill(pod);
+    for (const pod of this.podsToDrain(name)) this.kill(pod);
+    this.versions.set(name, this.target);
+    this.updates.push({ node: name, version: this.target, minute: this.minute });
     this.bootsAt.set(name, this.minute + this.rebootMinutes(name));
     this.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
+  }
+
+  /** The machine goes for good, and its pods with it. */
+  removeNode(name: string): void {
+    for (const pod of this.podsOn(name)) this.stop(pod, 0);
+    this.pods = this.pods.filter(({ node }) => node !== name);
+    this.names = this.names.filter((each) => each !== name);
+    this.store.table('nodes').delete(name);
+    this.bootsAt.delete(name);
+    this.dead.delete(name);
   }
 
   tick(): void {
@@ -164,6 +206,6 @@ export class World {
       .filter((name) => !this.isCordoned(name) && !this.isDown(name) && !hasTaint(name, 'NoSchedule'))
       .filter((name) => !pod.isLarge || this.podsOn(name).filter(({ isLarge }) => isLarge).length < this.room)
       .sort((a, b) => cost(a) - cost(b));
-    if (best !== undefined) Object.assign(pod, { node: best, readyAt: this.minute + (pod.start ?? 1) });
+    if (best !== undefined) Object.assign(pod, { node: best, landedAt: this.minute, readyAt: this.minute + (pod.start ?? 1) });
   }
 }
