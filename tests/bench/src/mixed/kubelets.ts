@@ -1,0 +1,90 @@
+// What becomes of pods and nodes in a mixed cluster: the story's fault, and the failures that have nothing to do with it.
+import type { ModelContainer, ModelPod, Trouble, World } from '../drains/world.js';
+import type { Story } from './story.js';
+import { revisions } from './workloads.js';
+
+/** The version that has the story's fault. The next one is the fix. */
+export const firstTarget = 2;
+
+/** Pods leave a dead node after Kubernetes' default toleration. */
+const toleration = 5;
+/** Soon enough to show within a canary's soak. */
+const diesAfter = 3;
+
+function troubleByVersion({ fault }: Story, { app }: ModelPod): Trouble | undefined {
+  if (fault === 'the network agent crashes') return app === 'network' ? 'crashes' : 'stuck';
+  if (fault === 'no pod starts') return app === 'network' ? undefined : 'stuck';
+  if (app !== 'shop') return undefined;
+  if (fault === 'shop crashes') return 'crashes';
+  return fault === 'shop is never ready' ? 'unready' : undefined;
+}
+
+function troubleByIncident(
+  { minute }: World,
+  { fault, incident }: Story,
+  { app, revision, landedAt = -Infinity }: ModelPod,
+): Trouble | undefined {
+  if (app !== 'shop' || incident === undefined) return undefined;
+  if (fault === 'a release of shop crashes') return revision === revisions.next ? 'crashes' : undefined;
+  if (minute < incident.from || minute >= incident.until) return undefined;
+  if (fault === 'shop crashes everywhere') return 'crashes';
+  return landedAt >= incident.from ? 'no-image' : undefined;
+}
+
+function usualTrouble(
+  { minute }: World,
+  { applications, doJobsCrash }: Story,
+  { app, kind, landedAt = -Infinity }: ModelPod,
+): Trouble | undefined {
+  if (kind === 'Job') return doJobsCrash ? 'crashes' : undefined;
+  const { always, crashesFor = 0 } = applications.find(({ name }) => name === app) ?? {};
+  return minute - landedAt <= crashesFor ? 'crashes' : always;
+}
+
+function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Trouble | undefined {
+  if (world.isDown(node)) return 'lost';
+  const byVersion = world.versionOf(node) === firstTarget ? troubleByVersion(story, pod) : undefined;
+  return byVersion ?? troubleByIncident(world, story, pod) ?? usualTrouble(world, story, pod);
+}
+
+/** A container crashes twice in its first minute. The kubelet's back-off then grows to five minutes. */
+function afterExits({ minute }: World, before: ModelContainer, trouble: Trouble | undefined): ModelContainer {
+  const exited = (times: number, isByReboot = false) => ({
+    ...before,
+    restarts: before.restarts + times,
+    lastExit: { at: minute, isByReboot },
+  });
+  if (trouble !== 'crashes') return before.trouble === 'lost' && trouble !== 'lost' ? exited(1, true) : before;
+  if (before.trouble !== 'crashes') return exited(2);
+  return minute - before.lastExit!.at >= Math.min(5, before.restarts - 1) ? exited(1) : before;
+}
+
+function runPod(world: World, story: Story, pod: ModelPod, node: string): void {
+  const before = pod.container ?? { restarts: 0 };
+  const trouble = troubleOf(world, story, pod, node);
+  const wasReady = pod.readyAt < world.minute;
+  pod.container = {
+    ...afterExits(world, before, trouble),
+    trouble,
+    ...(trouble !== undefined && wasReady && { unreadySince: world.minute }),
+  };
+  if (trouble !== undefined) pod.readyAt = Infinity;
+  else if (before.trouble !== undefined) pod.readyAt = world.minute + (pod.start ?? 1) - 1;
+}
+
+function killNodes(world: World): void {
+  for (const name of world.names.filter((each) => world.versionOf(each) === firstTarget)) {
+    const age = world.minute - world.bootsAt.get(name)!;
+    if (age === diesAfter + toleration && world.dead.has(name)) for (const pod of world.podsToDrain(name)) world.stop(pod);
+    if (age !== diesAfter) continue;
+    world.dead.add(name);
+    world.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
+  }
+}
+
+export function runKubelets(world: World, story: Story): void {
+  world.controllers.push(() => {
+    if (story.fault === 'the node dies' && world.target === firstTarget) killNodes(world);
+    for (const pod of world.pods) if (pod.node !== undefined && pod.goneAt === undefined) runPod(world, story, pod, pod.node);
+  });
+}

@@ -1,0 +1,158 @@
+// The person on call. They know the pool only by its status. They react once, think, accept or fix the version, and undo their reaction.
+import { marks } from '@gardener-inplace/api';
+import type { Blocker, PoolStatus, SetAside } from '@gardener-inplace/rollout';
+import { cordon, hasLabel, label, leftAlone, select } from '../drains/actors.js';
+import type { Pool } from '../drains/drivers.js';
+import type { ModelPod, World } from '../drains/world.js';
+import { isByHand, type Person, type Reaction, type Story } from './story.js';
+import { livePods, type Spec } from './workloads.js';
+
+/** What the person has done so far, for the judge. */
+export interface Deeds {
+  reactedAt?: number;
+  /** When they accepted or fixed the version. */
+  endedAt?: number;
+  /** Nodes that they have deleted or set aside. */
+  readonly takenAway: Set<string>;
+}
+
+export interface Scene {
+  readonly world: World;
+  readonly story: Story;
+  readonly pool: Pool;
+  readonly shop: Spec;
+  readonly log: (text: string) => void;
+}
+
+/** The names in the brackets that follow these words of a message. */
+const namesAfter = (words: string, { detail }: Blocker): readonly string[] =>
+  new RegExp(`${words} \\((.*?)\\)`).exec(detail)?.[1]?.match(/\w+-[\w-]+/g) ?? [];
+
+export class OnCall {
+  readonly deeds: Deeds = { takenAway: new Set() };
+  private readonly cordoned = new Set<string>();
+  private readonly inRepair = new Set<string>();
+  private draining: string | undefined;
+  private readonly scene: Scene;
+  private readonly person: Person;
+
+  constructor(scene: Scene, person: Person) {
+    this.scene = scene;
+    this.person = person;
+  }
+
+  /** A pool may be complete without a node that is set aside, and has to go on when that is undone. */
+  get hasNodesToReturn(): boolean {
+    return this.inRepair.size + this.cordoned.size > 0;
+  }
+
+  /** Once a minute. */
+  look({ blocker, needsPerson }: PoolStatus): void {
+    const { world } = this.scene;
+    const { isWatching, reaction, thinksFor, tidiesAfter } = this.person;
+    const { reactedAt, endedAt } = this.deeds;
+    const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
+    const seen = needsPerson ?? (isWatching ? offer : undefined);
+    if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen);
+    if (this.draining !== undefined) for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
+    if (reactedAt !== undefined && world.minute === reactedAt + thinksFor) this.end();
+    if (endedAt === undefined) return;
+    this.followAdvice(needsPerson ?? offer);
+    if (world.minute >= endedAt + tidiesAfter) this.tidy();
+  }
+
+  private react(reaction: Reaction, blocker: Blocker): void {
+    const { world, shop, log } = this.scene;
+    const node = blocker.action?.node ?? /node-\d+/.exec(blocker.detail)?.[0];
+    if (node === undefined) return;
+    log(`a person ${reaction} (${node})`);
+    this.deeds.reactedAt = world.minute;
+    switch (reaction) {
+      case 'drains the node':
+        this.draining = node;
+        return this.cordon(node);
+      case 'deletes the pods':
+        return this.deleteUnready(world.podsToDrain(node));
+      case 'deletes the node':
+        return this.remove(node);
+      case 'sets it aside for repair':
+        if (!this.setAside(node, { as: 'repair' })) return;
+        label(world, node, { [leftAlone]: 'true' });
+        this.inRepair.add(node);
+        return void this.deeds.takenAway.add(node);
+      case 'sets it aside as gone':
+        this.remove(node);
+        return void this.setAside(node, { as: 'gone' });
+      case 'scales to zero':
+        shop.replicas = 0;
+        return;
+      case 'follows the message':
+        return this.rescue(blocker);
+    }
+  }
+
+  private rescue(blocker: Blocker): void {
+    const { world } = this.scene;
+    const pods = namesAfter('delete its pods there', blocker);
+    for (const name of namesAfter('cordon the updated nodes', blocker)) this.cordon(name);
+    for (const pod of world.pods) if (pods.includes(pod.name)) world.stop(pod);
+  }
+
+  private end(): void {
+    const { world, shop, log } = this.scene;
+    log(`a person ${this.person.ending} the version`);
+    this.deeds.endedAt = world.minute;
+    this.draining = undefined;
+    // The application will run nowhere, so its budget would stop any drain.
+    if (this.person.ending === 'accepts') shop.hasBudget = false;
+    else world.target += 1;
+    for (const name of world.dead) world.setCondition(name, 'Ready', 'True', 'KubeletReady');
+    world.dead.clear();
+  }
+
+  private followAdvice(blocker: Blocker | undefined): void {
+    const { world, story } = this.scene;
+    const { type, node, workload } = blocker?.action ?? {};
+    if (type === 'give-up' && node !== undefined && !world.names.includes(node)) this.setAside(node, { as: 'gone' });
+    // Kubernetes evicts no pod of a budget that is short of ready ones, so the failing pods have to be deleted.
+    if (blocker?.detail.includes('unhealthyPodEvictionPolicy')) this.deleteUnready(livePods(world, 'shop'));
+    if (type !== 'accept') return;
+    if (this.person.ending === 'accepts' && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    // A fix goes to the ill node first.
+    if (this.person.ending === 'fixes' && isByHand(story) && node !== undefined && world.names.includes(node)) select(world, node);
+  }
+
+  private tidy(): void {
+    const { world, story, shop } = this.scene;
+    shop.replicas = story.applications[0]!.replicas;
+    for (const name of this.inRepair) if (this.setAside(name, undefined)) this.inRepair.delete(name);
+    for (const name of this.cordoned) {
+      const isInUpdate = hasLabel(world, name, marks.selected) || world.node(name).metadata?.annotations?.[marks.cordonOwner] !== undefined;
+      if (isInUpdate) continue;
+      cordon(world, name, null);
+      this.cordoned.delete(name);
+    }
+    for (const name of world.names) if (hasLabel(world, name, leftAlone)) label(world, name, { [leftAlone]: null });
+  }
+
+  private deleteUnready(pods: readonly ModelPod[]): void {
+    const { world } = this.scene;
+    for (const pod of pods) if (!world.isHealthy(pod)) world.stop(pod);
+  }
+
+  private cordon(name: string): void {
+    cordon(this.scene.world, name, true);
+    this.cordoned.add(name);
+  }
+
+  private remove(name: string): void {
+    this.scene.world.removeNode(name);
+    this.deeds.takenAway.add(name);
+  }
+
+  private setAside(name: string, decision: SetAside | undefined): boolean {
+    const refusal = this.scene.pool.setAside(name, decision);
+    this.scene.log(`a person sets ${name} aside as ${decision?.as ?? 'nothing'}${refusal === undefined ? '' : `, but gets ${refusal}`}`);
+    return refusal === undefined;
+  }
+}

@@ -1,0 +1,56 @@
+import { describe, expect, test } from '@jest/globals';
+import { kinds } from '../src/drains/drivers.js';
+import { type Outcome, play } from '../src/mixed/play.js';
+import { faults, reactions, storyOf, titleOf } from '../src/mixed/story.js';
+
+const { MIXED_SEED: first, MIXED_SEEDS: count } = process.env;
+const isShort = first === undefined && count === undefined;
+
+const fixedSeeds = [15, 27, 42, 46, 54, 56, 59, 61, 63, 86, 89, 116, 118, 121];
+const seeds = isShort ? fixedSeeds : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? 1) + index);
+
+const outcomes = new Map<number, Outcome>();
+
+function outcomeOf(seed: number): Outcome {
+  if (!outcomes.has(seed)) outcomes.set(seed, play(storyOf(seed)));
+  return outcomes.get(seed)!;
+}
+
+test.each(seeds.map((seed) => [seed, titleOf(storyOf(seed))] as const))('seed %i keeps every promise: %s', (seed) => {
+  const { breaches, events } = outcomeOf(seed);
+  expect(breaches.length === 0 ? '' : [...breaches, '', ...events].join('\n')).toBe('');
+});
+
+describe('between them, the fixed seeds', () => {
+  const stories = fixedSeeds.map(storyOf);
+  const applications = stories.flatMap((story) => story.applications);
+  const people = stories.flatMap(({ person }) => person ?? []);
+
+  test.each<[string, readonly unknown[], readonly unknown[]]>([
+    ['kind of pool', stories.map(({ kind }) => kind), Object.keys(kinds)],
+    ['fault', stories.map(({ fault }) => fault), faults],
+    ['reaction', people.map(({ reaction }) => reaction), reactions],
+    ['time to react', people.map(({ isWatching }) => isWatching), [true, false]],
+    ['policy', stories.map(({ hasCanary }) => hasCanary), [true, false]],
+    ['kind of Job', stories.map(({ doJobsCrash }) => doJobsCrash), [true, false]],
+    ['application', applications.map(({ name }) => name), ['shop', 'web', 'api', 'db', 'legacy', 'mail']],
+  ])('have every %s', (_, found, all) => expect(new Set(found)).toEqual(new Set(all)));
+
+  test('put every promise to the test', () => {
+    expect([...new Set(fixedSeeds.flatMap((seed) => outcomeOf(seed).tested))].sort()).toEqual([
+      'a bad version is not complete',
+      'a call names the broken application',
+      'a fault of the node stays on the canary',
+      'a good version finishes',
+      'a person hears of a bad version',
+      'a person is called in time',
+      'a verdict lasts until the application runs on the fix',
+      'no node is updated after a verdict',
+      'no person is called without a reason',
+      'no pod is deleted',
+      'the rollout finishes once a person accepts',
+      'the rollout finishes once a person fixes',
+      'the steps of the message bring the application back',
+    ]);
+  });
+});
