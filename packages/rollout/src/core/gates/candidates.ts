@@ -127,12 +127,12 @@ const isWorseNodeDue = (pool: Pool): boolean =>
 
 /** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
 function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutProgress | undefined {
-  const { tracked, baselines, podHoldSince, closed, trial, failedTrials, unplacedSince } = progress;
+  const { tracked, baselines, podHoldSince, closed, trial, unplacedSince } = progress;
   const memory = memoryOf({ isStanding: false }, progress);
   // Until its first node starts, a standing pool has the witnesses in its memory.
   const isInMemory = before.isStanding === true && before.progress === undefined;
   const isEmpty = (tracked ?? podHoldSince ?? closed) === undefined && (isInMemory || !Object.values(memory).some(Boolean));
-  return isEmpty ? undefined : { ...noProgress, ...memory, tracked, baselines, podHoldSince, closed, trial, failedTrials, unplacedSince };
+  return isEmpty ? undefined : { ...noProgress, ...memory, tracked, baselines, podHoldSince, closed, trial, unplacedSince };
 }
 
 function* admit(

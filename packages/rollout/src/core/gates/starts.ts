@@ -168,6 +168,15 @@ function slotsOfVerdicts({ nodeNamed, missingCount = 0 }: StartContext, { verdic
   return found.filter((each) => each !== undefined && each.isWorking).length + Math.max(0, missing - missingCount);
 }
 
+function withRetrial({ standing }: Observation, { failedWorkloads }: RolloutProgress, node: string): Partial<RolloutProgress> {
+  const trial = { node, givesBack: true };
+  if (standing.length === 0) return { trial, hasTriedRelease: true };
+  return {
+    trial,
+    failedWorkloads: failedWorkloads?.map((each) => (each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each)),
+  };
+}
+
 function recordStarts(
   seen: Observation,
   progress: RolloutProgress,
@@ -201,7 +210,7 @@ function recordStarts(
     canaries,
     ...(isSecondSoak && { soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy: undefined }),
     ...(tried !== undefined && { trial: { node: tried } }),
-    ...(retried !== undefined && { trial: { node: retried, givesBack: true } }),
+    ...(retried !== undefined && withRetrial(seen, progress, retried)),
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
     ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),

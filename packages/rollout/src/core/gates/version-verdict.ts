@@ -4,8 +4,8 @@ import { listed, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
-import { calmMilliseconds, isFailing } from '../observe/failed-workloads.js';
-import { isRecent } from '../observe/illness.js';
+import { exposedIn } from '../observe/exposed.js';
+import { shortestRun, isFailing } from '../observe/failed-workloads.js';
 import type { Observation } from '../observe/observe.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
@@ -42,8 +42,7 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   const isCanary = seen.progress.canaries.includes(node ?? '');
   const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
-  const until = wellSince && timestamp(Date.parse(wellSince) + calmMilliseconds);
-  return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, { ...wayOut, until }));
+  return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut));
 }
 
 /** How to get the application back onto old nodes, or away from them again. New pods prefer updated nodes, so all need the cordon. */
@@ -52,7 +51,9 @@ function nextSteps({ context, findings, updated, ill, witnesses }: Observation, 
   const names = (nodes: readonly RolloutNode[]): string => listed(nodes.map(({ name }) => name).sort(), mostNames);
   const waiting = context.nodes.filter(({ name, state }) => state === 'waiting' && own(ill, name) !== undefined);
   const cordoned = [...updated, ...waiting].filter(({ marks }) => marks.cordoned);
-  if (pods.length === 0) return cordoned.length === 0 ? [] : [`to try that, uncordon ${names(cordoned)}`];
+  const uncordon = cordoned.length === 0 ? '' : `uncordon ${names(cordoned)} and `;
+  if (pods.length === 0)
+    return workload.wellSince === undefined ? [`to try it again, ${uncordon}have a new pod of it start on an updated node`] : [];
   if (!context.nodes.some(({ name }) => witnesses.isOld(name))) return [];
   const open = context.nodes.filter(({ name, state, marks }) => state === 'done' && !marks.cordoned && !witnesses.isOld(name));
   const deletion = `delete its pods there (${listed(pods.map(({ metadata }) => metadata?.name ?? '').sort(), mostNames)})`;
@@ -60,10 +61,11 @@ function nextSteps({ context, findings, updated, ill, witnesses }: Observation, 
 }
 
 /** A workload that has failed for less than five minutes, and now seems to run. */
-export function calmingWorkload({ failedWorkloads }: Observation): BlockerOfPolicy | undefined {
-  const workload = failedWorkloads.find(({ stands, wellSince }) => stands !== true && wellSince !== undefined);
+export function calmingWorkload({ failedWorkloads, context }: Observation): BlockerOfPolicy | undefined {
+  const endOf = ({ wellSince = '' }: FailedWorkload): number => Date.parse(wellSince) + shortestRun;
+  const workload = failedWorkloads.find((each) => each.stands !== true && context.time < endOf(each));
   if (workload === undefined) return undefined;
-  const until = timestamp(Date.parse(workload.wellSince!) + calmMilliseconds);
+  const until = timestamp(endOf(workload));
   const cause = `on updated node ${workload.nodes[0]}, ${titleOf(workload)} has only just stopped failing`;
   return asOfPolicy(blocked('PODS_NOT_STARTING', cause, { help: `the rollout goes on at ${until} if that lasts`, until }));
 }
@@ -72,9 +74,9 @@ export function calmingWorkload({ failedWorkloads }: Observation): BlockerOfPoli
  * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
  * the pool's new target, or the next reboot of a host that has the version.
  */
-export function takesFix({ context, ill, standing }: Observation, each: RolloutNode): boolean {
+export function takesFix({ context, progress, ill, standing }: Observation, each: RolloutNode): boolean {
   if (ill !== undefined || standing.length === 0) return own(ill, each.name) !== undefined;
-  const isNextReboot = context.isStanding === true && isRecent(context, each);
+  const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
     name !== each.name && (state === 'updating' || state === 'failed' || isOfThisRollout === true);
   return (isNextReboot || standing.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
@@ -94,7 +96,8 @@ export const verdictTimes = ({ findings, failedWorkloads, standing, context }: O
 /** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
 export function alarmOf(seen: Observation) {
   const { context, standing, progress } = seen;
-  const overdue = standing.filter((each) => context.time >= dueAt(each));
+  // A workload that began to run in time is only waited for.
+  const overdue = standing.filter((each) => context.time >= dueAt(each) && !(Date.parse(each.wellSince ?? '') <= dueAt(each)));
   const [first] = overdue;
   if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   const alarm = standingVerdict({ ...seen, standing: overdue })!;

@@ -7,12 +7,12 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import type { Finding } from './illness.js';
-import { isActive, lastingNameOf, startupAllowance } from './pods.js';
+import { crashedWithin, isActive, lastingNameOf, longestBackoff, startupAllowance, symptomOf } from './pods.js';
 import { type Testimony, witnessKey, type Witnesses } from './witnesses.js';
 import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 
 /** A container without a readiness probe is ready between two crashes, so a workload has to run for this long. */
-export const calmMilliseconds = minute;
+export const shortestRun = minute;
 /** An outage must not fill the record. */
 const maximumWorkloads = 20;
 const maximumNodes = 10;
@@ -24,7 +24,7 @@ type Sighting = Testimony & { readonly node: RolloutNode };
 const isSighting = (finding: Finding): finding is Sighting => finding.wasWell === true;
 
 /** A pod that is only slow has not failed yet. */
-export const isFailing = ({ hasError, stage }: Finding): boolean => hasError === true || stage === 'failed';
+export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean => hasError === true || stage === 'failed';
 
 export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
 
@@ -32,11 +32,14 @@ export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: s
 export const standingOf = (context: Pick<StartContext, 'setAside'>, workloads: readonly FailedWorkload[] = []): readonly FailedWorkload[] =>
   workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
 
-/** A new target may be the fix, so a person gets time for it. An acceptance was about the old one. */
-export const withNewTarget = (context: StartContext, workloads: readonly FailedWorkload[] = []): readonly FailedWorkload[] =>
-  workloads
-    .filter(({ name }) => !isAccepted(context, name))
-    .map((each) => ({ ...each, hasNewTarget: true, unattendedSince: undefined, notified: undefined }));
+/** A new target may be the fix. An acceptance was about the old one, but a standing pool's next round may bring the same version. */
+export function inNewRollout(context: StartContext, workloads: readonly FailedWorkload[]): readonly FailedWorkload[] {
+  const isOpen = ({ name }: FailedWorkload): boolean => !isAccepted(context, name);
+  const isDown = (workload: FailedWorkload): boolean => (context.pods ?? []).some((pod) => !isReady(pod) && isPodOf(workload, pod));
+  if (context.isNewRound === true) return workloads.filter((each) => isOpen(each) || isDown(each));
+  const anew = { hasNewTarget: true, unattendedSince: undefined, trials: undefined, notified: undefined };
+  return workloads.filter(isOpen).map((each) => ({ ...each, ...anew }));
+}
 
 /** The stored workloads. Earlier releases stored only the key of one that had failed and moved away. */
 export function storedWorkloads({ pods = [], now }: StartContext, progress: RolloutProgress): readonly FailedWorkload[] {
@@ -61,6 +64,7 @@ interface Facts {
   readonly witnesses: Witnesses;
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
+  readonly isExposed: (node: string) => boolean;
 }
 
 /** What the pods on updated nodes show about one workload. */
@@ -77,20 +81,21 @@ export function followFailedWorkloads(context: StartContext, stored: readonly Fa
     return first === undefined ? [] : firstSeen(first.pod, first.kind, first.sighting, context.now);
   });
   const podsOf = podsByWorkload(context);
-  return [...added.sort((a, b) => (a.name < b.name ? -1 : 1)), ...stored]
-    .flatMap((workload) => {
+  const accepted = stored.filter(({ name }) => isAccepted(context, name));
+  const followed = [...stored.filter((each) => !accepted.includes(each)), ...added.sort((a, b) => (a.name < b.name ? -1 : 1))].flatMap(
+    (workload) => {
       const pods = podsOf(workload).filter(runsOnTarget(context, workload, facts));
       return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods }, facts.witnesses) ?? [];
-    })
-    .sort(byRank)
-    .slice(0, maximumWorkloads);
+    },
+  );
+  return [...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads), ...accepted];
 }
 
-/** The oldest verdict first, and then the latest suspects. */
-const byRank = (a: FailedWorkload, b: FailedWorkload): number => {
-  if (a.stands !== b.stands) return a.stands === true ? -1 : 1;
-  return (Date.parse(a.seenAt) - Date.parse(b.seenAt)) * (a.stands === true ? 1 : -1);
-};
+/** Within a rank the older entry stays, so that its time adds up. */
+function rankOf({ stands, failingSince }: FailedWorkload): number {
+  if (stands === true) return 0;
+  return failingSince === undefined ? 2 : 1;
+}
 
 function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload) => readonly Pod[] {
   const byNamespace = lazy(() => groupBy(pods, ({ metadata }) => metadata?.namespace ?? ''));
@@ -98,21 +103,22 @@ function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload)
 }
 
 /**
- * Returns a function that says whether a pod is on a node with the pool's target. A host of a standing pool that has not asked for an
- * update is old, unless the pool has gone back to what that host runs.
+ * Returns a function that says whether a pod is on a node with the pool's target. In a standing pool, a host that has not asked for the
+ * update is done too, and counts only if the pool has gone back to what that host runs.
  */
-function runsOnTarget({ nodeNamed }: StartContext, { hasNewTarget, nodes }: FailedWorkload, { witnesses, updated }: Facts) {
+function runsOnTarget({ nodeNamed, isStanding }: StartContext, { hasNewTarget, nodes, stands }: FailedWorkload, facts: Facts) {
   const hasFix = (each: RolloutNode | undefined): boolean => each === undefined || each.isOfThisRollout === true;
-  const isReplaced = hasNewTarget === true && updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
+  const isReplaced = hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
+  const hasVersion = (name: string): boolean => (stands === true ? facts.isExposed(name) : !facts.witnesses.isOld(name));
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
-    return each?.state === 'done' && each.isReady && (isReplaced || !witnesses.isOld(each.name));
+    return each?.state === 'done' && each.isReady && (isStanding !== true || isReplaced || hasVersion(each.name));
   };
 }
 
 /** Undefined if nothing is held against the version any more. */
 function follow(context: StartContext, before: FailedWorkload, evidence: Evidence, witnesses: Witnesses): FailedWorkload | undefined {
-  const { rules, nodeNamed, time, now } = context;
+  const { rules, time, now } = context;
   const failing = evidence.sightings.filter(isFailing);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
@@ -120,8 +126,10 @@ function follow(context: StartContext, before: FailedWorkload, evidence: Evidenc
   if (isAllowed || (nodes.length === 0 && seenOn.length > 0)) return undefined;
   if (failing.length === 0 && witnesses.failsOnOldNodes(before.witness, before.trouble)) return undefined;
 
-  const wellSince = runsWell(context, before, evidence) ? (before.wellSince ?? now) : undefined;
-  if (time >= Date.parse(wellSince ?? '') + calmMilliseconds) return undefined;
+  const wellSince = seemsWell(before, evidence) ? (before.wellSince ?? now) : undefined;
+  // One that runs out of memory is ready for minutes between two crashes.
+  const hasRecovered = evidence.pods.some((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
+  if (hasRecovered && time >= Date.parse(wellSince ?? '') + shortestRun) return undefined;
 
   const failedFor = (before.failedFor ?? 0) + Math.max(0, time - Date.parse(before.failingSince ?? now));
   const stands = before.stands === true || failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
@@ -131,14 +139,20 @@ function follow(context: StartContext, before: FailedWorkload, evidence: Evidenc
   if (!stands && failing.length === 0) return { ...common, failedFor };
   if (!stands) return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
 
-  const isUpdating = (each: RolloutNode | undefined): boolean => each?.state === 'updating' && each.name !== context.progress?.trial?.node;
-  const isBeingFixed = hasNewTarget ? evidence.pods.length > 0 || context.nodes.some(isUpdating) : nodes.map(nodeNamed).some(isUpdating);
-  if (isBeingFixed) return { ...common, stands };
-  return { ...common, stands, unattendedSince: before.unattendedSince ?? now, notified: before.notified };
+  if (isBeingFixed(context, common, evidence)) return { ...common, stands };
+  return { ...common, stands, unattendedSince: before.unattendedSince ?? now, trials: before.trials, notified: before.notified };
 }
 
-/** A pod that restarts where the workload failed has proved nothing, and those of an accepted workload do not testify at all. */
-function runsWell(context: StartContext, { name, nodes }: FailedWorkload, { sightings, pods }: Evidence): boolean {
-  if (isAccepted(context, name)) return pods.length > 0 && pods.every(isReady);
-  return pods.some(isReady) && !sightings.some((each) => isFailing(each) || nodes.includes(each.node.name));
+/** A pod that restarts where the workload failed has proved nothing. */
+const seemsWell = ({ nodes }: FailedWorkload, { sightings, pods }: Evidence): boolean =>
+  pods.some(isReady) && !sightings.some((each) => isFailing(each) || nodes.includes(each.node.name));
+
+/** Whether a node is taking a fix, or the workload is starting on one that has a new target. */
+function isBeingFixed(context: StartContext, { hasNewTarget, nodes }: FailedWorkload, { pods }: Evidence): boolean {
+  const { progress, nodeNamed, time } = context;
+  const tried = progress?.trial?.givesBack === true ? progress.trial.node : undefined;
+  const isUpdating = (each: RolloutNode | undefined): boolean => each?.state === 'updating' && each.name !== tried;
+  if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
+  const symptoms = pods.map((pod) => symptomOf(pod, time, undefined));
+  return context.nodes.some(isUpdating) || symptoms.some((each) => each === undefined || !isFailing(each));
 }

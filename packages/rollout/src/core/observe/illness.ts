@@ -11,6 +11,7 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
+import { exposedIn } from './exposed.js';
 import { followFailedWorkloads, standingOf } from './failed-workloads.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
 import { type Tracking, worseIn } from './tracks.js';
@@ -46,12 +47,14 @@ export function isRecent(context: StartContext, { isOfThisRollout, marks: found 
 }
 
 /** Returns a function that says whether a node is without the update. In a standing pool, that includes hosts that have not asked yet. */
-export function oldNodes(context: StartContext, { ill }: RolloutProgress, tracks: readonly Track[]): (name: string) => boolean {
+export function oldNodes(context: StartContext, progress: RolloutProgress, tracks: readonly Track[]): (name: string) => boolean {
+  const isExposed = exposedIn(progress);
   const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
   const members = lazy(() => new Map((context.members ?? context.nodes).map((each) => [each.name, each])));
   return (name) => {
     const each = members().get(name);
-    if (each === undefined || !isReady(each.node) || touched.has(name) || own(ill, name) !== undefined) return false;
+    if (each === undefined || !isReady(each.node) || touched.has(name) || own(progress.ill, name) !== undefined || isExposed(name))
+      return false;
     if (each.state === 'done' || each.state === 'leaving') return context.isStanding === true && !isRecent(context, each);
     return each.state === 'waiting' || each.isUntouched === true;
   };
@@ -61,8 +64,9 @@ export function oldNodes(context: StartContext, { ill }: RolloutProgress, tracks
 export function observeHealth(context: StartContext, progress: RolloutProgress, tracking: Tracking): Health {
   const { members = [], setAside, nodeNamed } = context;
   const { tracks, witnesses } = tracking;
+  const isExposed = exposedIn(progress);
   const isJudged = (each: RolloutNode): boolean =>
-    (own(progress.ill, each.name) !== undefined || tracks.has(each.name) || isRecent(context, each)) &&
+    (own(progress.ill, each.name) !== undefined || tracks.has(each.name) || isExposed(each.name) || isRecent(context, each)) &&
     !setAside?.has(each.name) &&
     !each.isGoing &&
     each.isLent !== true &&
@@ -78,7 +82,12 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
   });
 
   const updated = judged.filter(({ state }) => state === 'done');
-  const failedWorkloads = followFailedWorkloads(context, progress.failedWorkloads ?? [], { findings: found, witnesses, updated });
+  const failedWorkloads = followFailedWorkloads(context, progress.failedWorkloads ?? [], {
+    findings: found,
+    witnesses,
+    updated,
+    isExposed,
+  });
   const standing = standingOf(context, failedWorkloads);
   // A pod that crashes again and again never shows five minutes of failure by itself.
   const findings = found
@@ -115,7 +124,7 @@ function findingsOn(
   if (!isReady(node) || isDead(heartbeats, name))
     return isCompared && (verdict === undefined || isSettled) ? failed('the node is not ready') : [];
   // Without a memory of the last rollout, nothing tells its harm from older trouble.
-  if (state === 'waiting' && track === undefined && !wasIll && !isStanding) return [];
+  if (state === 'waiting' && track === undefined && !wasIll && !isStanding && progress.exposed === undefined) return [];
   const testimonies = witnesses
     .against(name, track)
     .filter(({ pod, stage }) => (isCompared || !belongsToNode(pod)) && (state !== 'waiting' || wasIll || stage === 'failed'));

@@ -6,7 +6,8 @@ import { nodeInState, type RolloutNode } from '../node.js';
 import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
-import { storedWorkloads, withNewTarget } from './failed-workloads.js';
+import { followExposed } from './exposed.js';
+import { inNewRollout, storedWorkloads } from './failed-workloads.js';
 import { type Health, observeHealth, oldNodes } from './illness.js';
 import { shouldBeReady } from './pods.js';
 import { provenWorkloads } from './proven.js';
@@ -44,7 +45,7 @@ export function observe(given: StartContext): Observation {
     durations,
     netDurations,
     expected: rules.expected,
-    failedWorkloads: isNew && given.isNewRound !== true ? withNewTarget(given, failed) : failed,
+    failedWorkloads: isNew ? inNewRollout(given, failed) : failed,
     proven: provenWorkloads(given, stored),
     unproven: undefined,
   };
@@ -53,7 +54,8 @@ export function observe(given: StartContext): Observation {
   const context = withVerdicts(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
-  const observed = { ...observeNodes(context, base), ...observeTrials(given, base, health), ill: health.ill, failedWorkloads };
+  const exposed = followExposed(given, base, [...health.standing, ...health.failedWorkloads.filter((each) => each.failingSince)]);
+  const observed = { ...observeNodes(context, base), ...observeTrials(given, base, health), ill: health.ill, failedWorkloads, exposed };
   const progress = observeCanaries(context, observed, { ...tracking, ...health });
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];
@@ -86,8 +88,8 @@ function unplacedPod({ progress, nodes, pods = [] }: StartContext, witnesses: Wi
 
 /** What outlasts a new target, and the end of a rollout. */
 export function memoryOf({ isStanding }: Pick<StartContext, 'isStanding'>, progress: RolloutProgress): PoolMemory {
-  const { wasReady, broken, ill, failedWorkloads, proven, lastEndedAt } = progress;
-  return { wasReady, broken, ill, failedWorkloads, proven, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
+  const { wasReady, broken, ill, failedWorkloads, exposed, proven, lastEndedAt } = progress;
+  return { wasReady, broken, ill, failedWorkloads, exposed, proven, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */

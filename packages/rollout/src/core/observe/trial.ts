@@ -64,15 +64,16 @@ export function dueRetrial(context: StartContext, progress: RolloutProgress, see
   const { standing, updated } = seen;
   const isFree = context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
   if (!isFree || updated.length === 0 || updated.some(({ marks }) => marks.cordoned)) return undefined;
-  const wanted = standing.length > 0 ? absentWorkloads(context, progress, seen) : crashingReleases(context, progress, seen);
+  const wanted = standing.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
   if (wanted.length === 0) return undefined;
   return (name: string): boolean => witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
 }
 
 /** The workloads that stand against the version, unless one of them is on an updated node and so is being tried already. */
-function absentWorkloads({ podsOn }: StartContext, { failedTrials = 0 }: RolloutProgress, { standing, updated }: Health) {
+function absentWorkloads({ podsOn }: StartContext, { standing, updated }: Health) {
   const isStanding = (pod: Pod): boolean => isActive(pod) && standing.some((each) => isPodOf(each, pod));
-  return failedTrials >= mostTrials || updated.some(({ name }) => podsOn(name).some(isStanding)) ? [] : standing;
+  const isBeingTried = updated.some(({ name }) => podsOn(name).some(isStanding));
+  return isBeingTried ? [] : standing.filter(({ trials = 0 }) => trials < mostTrials);
 }
 
 /**
@@ -80,22 +81,19 @@ function absentWorkloads({ podsOn }: StartContext, { failedTrials = 0 }: Rollout
  * that should not take the whole soak. It is tried once.
  */
 function crashingReleases({ podsOn, rules }: StartContext, progress: RolloutProgress, { witnesses }: Tracking): readonly NamedWorkload[] {
-  if (progress.soakingSince === undefined || hasSoaked(progress, rules) || progress.failedTrials !== undefined) return [];
+  if (progress.soakingSince === undefined || hasSoaked(progress, rules) || progress.hasTriedRelease === true) return [];
   const pods = progress.canaries.flatMap(podsOn);
   const crashing = pods.filter((pod) => isCrashLooping(pod) && !witnesses.isExcused(pod, 'fails')).map(namedWorkloadOf);
   return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }
 
-/** Brings the trial up to date, and counts those that end without good news. */
+/** Brings the trial up to date, and counts those that a canary does not survive. A workload's failure gives a verdict instead. */
 export function observeTrials(context: StartContext, progress: RolloutProgress, health: Health) {
-  const { trial: before, failedTrials = 0, failedWorkloads = [] } = progress;
+  const { trial: before, failedTrials = 0 } = progress;
   const trial = observeTrial(context, progress, health);
-  const hasVerdictEnded = health.standing.length === 0 && failedWorkloads.some(({ stands }) => stands);
-  const hasPassed = trial?.outcome !== undefined && trial.givesBack !== true && before?.outcome === undefined;
-  const isBadNews =
-    before?.givesBack === true || health.standing.length > 0 || objections(progress, health).some(({ stage }) => stage === 'failed');
-  const hasFailed = before !== undefined && trial === undefined && isBadNews;
-  return { trial, failedTrials: hasVerdictEnded || hasPassed ? undefined : failedTrials + Number(hasFailed) || undefined };
+  const isAboutNode = ({ stage, pod }: Finding): boolean => stage === 'failed' && pod === undefined;
+  const hasFailed = before !== undefined && trial === undefined && objections(progress, health).some(isAboutNode);
+  return { trial, failedTrials: trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined };
 }
 
 function observeTrial(context: StartContext, progress: RolloutProgress, health: Health): Trial | undefined {
@@ -109,7 +107,8 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   const { node, givesBack, drainedAt = now, calmSince = now } = trial;
   if (each.state !== 'done') {
     const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
-    if (!isDrained) return { node, givesBack };
+    const isTooSlow = givesBack === true && time >= Date.parse(drainStartOf(each) ?? '') + longestTrial;
+    if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
     const isCalm = objections(progress, health).length === 0;
     const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };

@@ -30,7 +30,7 @@ export interface Testimony extends Symptom {
   readonly sighting: string;
   /** The same with the comparison. */
   readonly cause: string;
-  /** Its workload is known to have run without the update. A Job's pod ends by itself, so it shows nothing of the kind. */
+  /** Its workload is known to have run without the update. */
   readonly wasWell: boolean;
 }
 
@@ -139,7 +139,8 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
-    if (isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
+    // Jobs fail for many reasons, and are over before they can be compared.
+    if (controllerOf(pod)?.kind === 'Job' || isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
     const { ready, well } = factsOf(peersOf(pod));
     const before = own(wasReady, witnessKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
@@ -170,7 +171,7 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
         const isSlow = (isStuck && !factsOf(peersOf(pod)).hasRun) || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
         const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
         const sighting = `pod ${podName(pod)} ${found.text}`;
-        const wasWell = compared !== undefined && controllerOf(pod)?.kind !== 'Job';
+        const wasWell = compared !== undefined;
         return why === undefined ? [] : ({ ...found, pod, stage, sighting, cause: `${sighting}, while ${why}`, wasWell } as const);
       })
       .sort((a, b) => seriousness[a.stage] - seriousness[b.stage] || (a.cause < b.cause ? -1 : 1));

@@ -29,7 +29,9 @@ export interface FailedWorkload {
   readonly hasNewTarget?: boolean | undefined;
   /** Since when it has stood without a fix being under way. */
   readonly unattendedSince?: string | undefined;
-  /** The notifications that have been sent since then. */
+  /** How many nodes have been drained to try it since the last fix. */
+  readonly trials?: number | undefined;
+  /** The notifications that have been sent since the last fix. */
   readonly notified?: readonly string[] | undefined;
 }
 
@@ -49,6 +51,7 @@ export const failedWorkloadShape = object(
     stands: flag,
     hasNewTarget: flag,
     unattendedSince: scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value))),
+    trials: amount,
     notified: list(text),
   },
   ['kind', 'name', 'lastingName', 'witness', 'trouble', 'nodes', 'seen', 'seenAt'],

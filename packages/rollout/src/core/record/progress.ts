@@ -77,7 +77,7 @@ export interface Trial {
   readonly givesBack?: boolean | undefined;
 }
 
-export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'proven' | 'lastEndedAt'>;
+export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'lastEndedAt'>;
 
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
@@ -127,11 +127,15 @@ export interface RolloutProgress {
   /** Its keys are the nodes that have been seen ill. */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
+  /** Hashes of the names of the nodes that have the version on which they failed, or a later one. */
+  readonly exposed?: readonly string[] | undefined;
   /** By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to this time, in milliseconds. */
   readonly proven?: Readonly<Record<string, number>> | undefined;
   readonly trial?: Trial | undefined;
-  /** How many trials in a row have not shown that the version is good. */
+  /** How many trials in a row a canary has not survived. */
   readonly failedTrials?: number | undefined;
+  /** A node was drained during the soak, because a new release crashed on a canary. */
+  readonly hasTriedRelease?: boolean | undefined;
   /** Only from earlier releases: a key of `wasReady` whose pod has failed on an updated node. */
   readonly unproven?: { readonly witness: string } | undefined;
   /** Since when only a pod that has no node yet keeps the rollout from ending. */
@@ -246,9 +250,11 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   wasReady: map(amount),
   ill: map(scalar('a time or nothing', (value) => value === '' || recent.fits(value))),
   failedWorkloads: list(failedWorkloadShape),
+  exposed: list(text),
   proven: map(amount),
   trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle'), givesBack: flag }, ['node']),
   failedTrials: amount,
+  hasTriedRelease: flag,
   unproven: object({ witness: text }, ['witness']),
   unplacedSince: recent,
   tracked: list(trackedNode),

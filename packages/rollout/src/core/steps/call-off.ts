@@ -24,9 +24,15 @@ export function whyCalledOff(rollout: RolloutContext, each: RolloutNode): string
 /** Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods that were read from the server. */
 export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const stored = rollout.record?.progress?.trial;
-  const { trial, doubt, fixes } = rollout.starts().drains;
+  const { trial } = rollout.starts().drains;
   const triesCanary = stored?.node === each.name && stored.outcome === undefined && rollout.rules().canary > 0;
   if (triesCanary || isRetrial(rollout, each))
     return trial ?? blocked('CANARY_TRIAL', 'its pods have been tried on the updated nodes, which is recorded next');
+  return awaitedVerdict(rollout, each);
+}
+
+/** Why a node is not updated yet: a workload has begun to fail on an updated node. */
+export function awaitedVerdict({ starts }: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const { doubt, fixes } = starts().drains;
   return isOurs(each) && !fixes.includes(each.name) ? doubt : undefined;
 }

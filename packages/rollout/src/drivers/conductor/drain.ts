@@ -8,7 +8,7 @@ import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
-import { awaitedTrial, whyCalledOff } from '../../core/steps/call-off.js';
+import { awaitedTrial, awaitedVerdict, whyCalledOff } from '../../core/steps/call-off.js';
 import { drainOf } from '../../core/steps/drain.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { ObservedNode } from './observe.js';
@@ -70,7 +70,7 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
   }
   const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
-  const isForced = !isGuarded && plan.end.length + plan.remove.length > 0;
+  const isForced = !isGuarded && plan.end.length + plan.remove.length > 0 && awaitedVerdict(rollout, each) === undefined;
   if (
     !(plan.isDrained ? awaitedTrial(rollout, each) === undefined : isForced) ||
     each.isBeingRemoved ||

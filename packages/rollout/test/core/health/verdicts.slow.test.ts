@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { Caller, url } from '../calls/caller.js';
-import { first, fourth, podOf, type Rollout, second, third, unready } from './rollouts.js';
+import { exited, first, fourth, podOf, type Rollout, second, third, unready } from './rollouts.js';
 import { afterFirst, app, automatic, becomes, crashing, daemon, database, draining, every, land, noImage } from './workloads.js';
 
 const cordon = (unschedulable: true | null) => ({ spec: { unschedulable } });
@@ -106,6 +106,49 @@ describe.each(every)('%s', (kind) => {
     }
     pool.pods = [];
     expect([pool.after(0), pool.said()]).toEqual([1, expect.stringContaining('apps/web failed at')]);
+  });
+
+  it('so do those of a pod that runs for minutes between its crashes', () => {
+    const pool = afterFirst(kind, [app('web', first)], { canary: 1, soak: '1h' });
+    for (let crash = 0; crash < 3; crash += 1) {
+      land(pool, app('web', first, crashing)).after(0);
+      pool.after(3);
+      becomes(pool, app('web', first, { containerStatuses: [exited(137, pool.time())] }));
+      for (const minutes of [0, 3]) pool.after(minutes);
+    }
+    expect(pool.said()).toContain('set apps/web aside');
+  });
+
+  it('after a new target, a node with the bad version is not taken for an old one', () => {
+    const pool = kinds[kind]({}, 4);
+    pool.pods = [app('web', second)];
+    pool.update(first);
+    land(pool.release(second), app('web', second, crashing)).after(5);
+    pool.newVersion().after(0);
+    land(pool, app('web', first, crashing)).after(0);
+    pool.update(second);
+    expect(pool.started).toEqual([first, second, second, first]);
+  });
+
+  it('many failing workloads do not rewrite the record', () => {
+    const names = Array.from({ length: 25 }, (_, index) => `web${index}`);
+    const pool = afterFirst(
+      kind,
+      names.map((name) => app(name, first)),
+    );
+    land(pool, ...names.map((name) => app(name, first, crashing))).after(0);
+    const before = pool.record();
+    pool.after(1);
+    expect(pool.record()).toBe(before);
+  });
+
+  it('an acceptance outlasts a good minute', () => {
+    const pool = withVerdict(kind);
+    pool.setAside('apps/web', { as: 'accepted' });
+    becomes(pool, app('web', first));
+    for (const minutes of [0, 2]) pool.after(minutes);
+    land(pool, app('web', first, crashing)).after(6);
+    expect(pool.said()).not.toContain('crash-looping');
   });
 
   it('a pod that is ready for a moment ends nothing', () => {
@@ -240,7 +283,14 @@ describe.each(draining)('the drains of %s', (kind) => {
     land(pool, released('7f5c8', first, crashing)).after(0);
     land(pool, released('6d4b9', first, status)).after(0);
     pool.after(5);
-    expect([pool.started, pool.state(), pool.after(55)]).toEqual([[first, third], '', started]);
+    expect([[...pool.started], pool.state(), pool.after(55)]).toEqual([[first, third], '', started]);
+  });
+
+  it('force neither a pod nor an update for a trial', () => {
+    const pool = withVerdict(kind, { drainTimeout: '2m', onDrainTimeout: 'force' });
+    Object.assign(pool, { pods: [app('web', third)], evictions: {}, refusal: () => 'admission webhook "web" denied the request' });
+    for (let minute = 0; minute < 15; minute += 1) pool.after(1);
+    expect([pool.started.length, pool.pods.length, pool.state()]).toEqual([4, 1, '']);
   });
 
   describe.each([{}, withCanary])('with %j', (policy) => {
@@ -329,6 +379,17 @@ describe('an InPlacePool between rollouts', () => {
     pool.updated.delete(first);
     pool.after(0);
     expect(pool.started).toEqual([first, first]);
+  });
+
+  it('pods on the hosts of an earlier round do not end the verdict', () => {
+    const pool = afterRunning(60);
+    pool.updated.delete(second);
+    crashes(pool.release(second), second).pods = [app('web', first)];
+    pool.setAside(second, { as: 'repair' });
+    pool.after(0);
+    pool.after(2);
+    pool.updated.delete(first);
+    expect([pool.after(0), needOf(pool)?.action?.workload]).toEqual([2, 'apps/web']);
   });
 
   it('a person can accept the verdict', () => {

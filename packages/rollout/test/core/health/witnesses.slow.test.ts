@@ -89,7 +89,7 @@ describe.each(every)('%s', (kind) => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
     becomes(pool, app('web', first, { containerStatuses: [exited(1, pool.time(pool.minute - 5))] }));
-    expect([pool.after(0), pool.after(1)]).toEqual([1, 2]);
+    expect([pool.after(0), pool.after(4), pool.after(1)]).toEqual([1, 1, 2]);
   });
 
   it('an updated node that goes down stops the others, although the limit has room', () => {

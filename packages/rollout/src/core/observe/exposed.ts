@@ -1,0 +1,31 @@
+// The nodes that have a version on which a workload has failed. After a new target their marks no longer show that, and in a standing pool
+// they have to be told from the hosts of earlier rounds.
+import { fnv32a } from '@gardener-inplace/api/helpers';
+import { successTime } from '../../node/history.js';
+import type { RolloutNode } from '../node.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+
+/** This keeps the record small. */
+const maximumExposed = 1000;
+
+const keyOf = (name: string): string => fnv32a(name).toString(36);
+
+/** Returns a function that says whether a node is one of them. */
+export function exposedIn({ exposed = [] }: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
+  const keys = new Set(exposed);
+  return (name) => keys.size > 0 && keys.has(keyOf(name));
+}
+
+/** @param accusing the workloads that stand against the version, or are about to */
+export function followExposed(context: StartContext, { exposed = [] }: RolloutProgress, accusing: readonly FailedWorkload[]) {
+  if (accusing.length === 0) return undefined;
+  const ill = accusing.flatMap(({ nodes }) => nodes);
+  const updatedAt = (each: RolloutNode | undefined): number => (each && successTime(each.marks)) ?? NaN;
+  const earliest = Math.min(...ill.map(context.nodeNamed).map(updatedAt).filter(Number.isFinite));
+  const hasVersion = (each: RolloutNode): boolean =>
+    each.state === 'done' && (context.isStanding !== true || each.isOfThisRollout === true || updatedAt(each) >= earliest);
+  const names = [...ill, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
+  return [...new Set([...exposed, ...names.map(keyOf)])].slice(0, maximumExposed).sort();
+}
