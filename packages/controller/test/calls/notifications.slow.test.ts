@@ -13,7 +13,7 @@ async function start(program: (typeof programs)[number], respond?: Respond): Pro
 
 const messages = () => chat.received.map(({ body }) => JSON.parse(body) as Record<string, string>);
 const undelivered = () => pool.events.filter(({ reason }) => reason === 'NotificationFailed');
-const targets = { runPoolController: 'v2', runConductor: undefined, runNodeRollout: 'v2', runInPlacePools: undefined };
+const targets = { runPoolController: undefined, runConductor: undefined, runNodeRollout: 'v2', runInPlacePools: undefined };
 
 describe.each(programs)('a notification of %s', (program) => {
   it('is sent once before and after each node, and names no hash', async () => {

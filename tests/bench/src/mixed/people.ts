@@ -118,8 +118,20 @@ export class OnCall {
     if (blocker?.detail.includes('unhealthyPodEvictionPolicy')) this.deleteUnready(livePods(world, 'shop'));
     if (type !== 'accept') return;
     if (this.person.ending === 'accepts' && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    // A conductor sees no new target once the nodes that it has updated are gone.
+    const isFixUnseen = story.kind === 'conductor' && !world.names.some((name) => world.bootsAt.has(name));
+    if (isFixUnseen && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    if (isByHand(story) && blocker?.detail.includes('have a new pod of it start')) this.restartOne(workload!.replace('apps/', ''));
     // A fix goes to the ill node first.
     if (this.person.ending === 'fixes' && isByHand(story) && node !== undefined && world.names.includes(node)) select(world, node);
+  }
+
+  /** Only once a node with the fix takes pods. */
+  private restartOne(app: string): void {
+    const { world } = this.scene;
+    const isFixed = (name: string): boolean => world.isUpdated(name) && !world.isCordoned(name);
+    const pods = livePods(world, app);
+    if (this.person.ending === 'fixes' && world.names.some(isFixed) && pods.every(world.isHealthy) && pods[0]) world.stop(pods[0]);
   }
 
   private tidy(): void {

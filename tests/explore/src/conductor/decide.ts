@@ -38,7 +38,7 @@ export type Decide = (world: World, read: LeaseRead, memory: Memory) => Decided;
 /** Decides as `roll` does: with pods from the cache, then again with the live pods of the nodes that the plan relies on. */
 export function createDecider({ planConductor }: Subject, configuration: ConductorConfiguration): Decide {
   const { maxUnavailable, canary, soak, drains } = configuration;
-  const policy = { maxUnavailable, canary, ...(soak && { soak: '1h' }), ...(!hasDays(configuration) && { window }) };
+  const policy = { maxUnavailable, canary, soak: soak ? '1h' : '0s', ...(!hasDays(configuration) && { window }) };
   const decide: Decide = (world, read, { isAfterGap, unwritable: names }) => {
     const unwritable = Object.fromEntries(names.map((name) => [name, 'refused']));
     const snapshot = { pool: 'pool', lease: leaseObject(read), nodes: nodeObjects(world), budgets: [], isAfterGap, unwritable };

@@ -104,10 +104,10 @@ export function* personSteps(world: World, { setAsideWrite }: Subject): Iterable
 
 /** A soak or a timeout begins only with the rollout or after a disturbance, so the days are few. */
 export function* daySteps(world: World): Iterable<Step> {
-  const { soakingSince, soakedAt, ill = {} } = recordIn(world.lease);
+  const { soakingSince, soakedAt, failedWorkloads = [] } = recordIn(world.lease);
   const today = timeOn(world.day);
   const isSoaking = soakingSince === today && soakedAt === undefined;
-  const isRecovering = Object.values(ill).includes(today);
+  const isRecovering = failedWorkloads.some(({ wellSince }) => wellSince === today);
   if (!isSoaking && !isRecovering && !missedIn(world).some(({ since, hasFailed }) => since === today && hasFailed !== true)) return;
   const nodes = world.nodes.map((node) => (isWellCanary(node) ? changed(node, { hasSoaked: true }) : node));
   yield { words: 'a day passes', next: { ...world, nodes, day: world.day + 1 } };

@@ -112,8 +112,8 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor is done without the last checks',
     breaks: 'done',
     file: 'rollout/core/gates/starts.ts',
-    find: 'policyBlocker(seen) : lastWaveBlocker(seen)',
-    replace: 'policyBlocker(seen) : undefined',
+    find: ' ?? lastWaveBlocker(seen)',
+    replace: '',
     shownBy: alone({ nodes: 1, soak: true, faults: 0 }),
   },
   {

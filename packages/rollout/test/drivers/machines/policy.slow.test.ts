@@ -39,7 +39,7 @@ describe('a canary', () => {
   });
 
   it.each([
-    ['pods', 'proxy', crashing],
+    ['pods', 'proxy', { ...crashing, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:30:00Z' }] }],
     ['pods', 'proxy', { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: '2026-11-30T12:30:00Z' }] }],
     ['nodes', 'node-01', unready],
   ])('soaks again after trouble with %s/%s', (resource, name, status) => {
@@ -109,7 +109,7 @@ describe('a window', () => {
   });
 
   it('opens again after a single node that took longer than it lasts', () => {
-    const pool = rolling({ ...policy, canary: 2 });
+    const pool = rolling({ ...policy, canary: 2, soak: '0s' });
     pool.after(0);
     pool.after(10, 'node-02');
     expect([pool.after(30, 'node-01'), pool.why()]).toEqual([[], 'WINDOW_CLOSED']);
@@ -117,7 +117,7 @@ describe('a window', () => {
   });
 
   it('stays shut if the only node so far took longer than it lasts', () => {
-    const pool = rolling({ ...policy, canary: 1 });
+    const pool = rolling({ ...policy, canary: 1, soak: '0s' });
     pool.after(0);
     expect([pool.after(40, 'node-01'), pool.why()]).toEqual([[], 'WINDOW_TOO_SHORT']);
   });

@@ -16,7 +16,7 @@ describe('a rollout', () => {
   it.each([
     [{}, ['a', 'b', 'c', 'd']],
     [{ maxUnavailable: 2 }, ['ab', 'cd']],
-    [{ maxUnavailable: '100%', canary: 1 }, ['a', 'bcd']],
+    [{ maxUnavailable: '100%', canary: 1, soak: '0s' }, ['a', 'bcd']],
   ])('under the policy %j has the waves %j', (policy, waves) => {
     const cluster = outdated('abcd', { policy });
     expect(cluster.pools.get('metal')?.status).toMatchObject({
@@ -87,7 +87,7 @@ describe('a node without an answer', () => {
 
 describe('a bad update', () => {
   it('stops at a canary that fails, and is not repeated', () => {
-    const cluster = outdated('abc', { policy: { maxUnavailable: 3, canary: 1 } });
+    const cluster = outdated('abc', { policy: { maxUnavailable: 3, canary: 1, soak: '0s' } });
     cluster.event('a', 'attempt-started').event('a', 'update-failed').settle(60).report('abc', 'outdated').settle(60);
     expect([cluster.away(), cluster.inPhase('Failed')]).toEqual(['a', 'a']);
     expect([cluster.conditions(), cluster.pools.get('metal')?.status?.failedNodes]).toEqual([
@@ -124,7 +124,7 @@ describe('a bad update', () => {
 });
 
 describe('next week', () => {
-  const policy = { maxUnavailable: 3, canary: 1 };
+  const policy = { maxUnavailable: 3, canary: 1, soak: '0s' };
   const week = 7 * 24 * 60;
 
   it('the same pool has a new canary', () => {

@@ -43,7 +43,7 @@ describe('a rollout of nodes without Machines', () => {
   });
 
   it.each([0, 1, 2])('keeps the limit and ends if the caller dies after %i writes of every other plan', (writes) => {
-    const pool = new Pool('abc', { maxUnavailable: 2, canary: 1 }, {}, [web('a'), web('b')]);
+    const pool = new Pool('abc', { maxUnavailable: 2, canary: 1, soak: '0s' }, {}, [web('a'), web('b')]);
     const updates: string[] = [];
     for (let round = 0; round < 100 && pool.state() !== 'complete'; round += 1) {
       if (pool.state() === 'CANARY_TRIAL') pool.minute += 1;

@@ -34,7 +34,7 @@ const asked = (cluster: Cluster): string =>
     )
     .join('');
 
-describe.each([{}, { canary: 1 }])('under the policy %j, an agent that has died', (policy) => {
+describe.each([{}, { canary: 1, soak: '0s' }])('under the policy %j, an agent that has died', (policy) => {
   it('gets no drained node, holds no other back, and has its turn once it answers', () => {
     const cluster = answer(new Cluster('ab', { policy }).report('ab', 'outdated'), 'ab').settle();
     expect([cluster.inPhase('Draining'), cluster.settle(2).inPhase('Draining'), cluster.waitsFor('a')]).toEqual(['a', 'a', 'AGENT']);

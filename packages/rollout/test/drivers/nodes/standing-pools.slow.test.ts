@@ -10,7 +10,7 @@ import { gpus } from './pool.js';
 
 const typo = { nodeSelector: { matchLabels: { pool: 'metla' } } };
 const right = { nodeSelector: { matchLabels: { pool: 'metal' } } };
-const policy = { canary: 1, maxUnavailable: 3 };
+const policy = { canary: 1, soak: '0s', maxUnavailable: 3 };
 
 const failed = (): Cluster => outdated('abc', { policy }).event('a', 'attempt-started').settle(1).event('a', 'update-failed').settle(1);
 const halfUpdated = (): Cluster => failed().event('a', 'retry-requested');
@@ -153,7 +153,7 @@ describe('an edit during the soak', () => {
 });
 
 it('an edit between two canaries does not stop the rollout', () => {
-  const cluster = outdated('abc', { policy: { canary: 2 } })
+  const cluster = outdated('abc', { policy: { canary: 2, soak: '0s' } })
     .apply({ paused: true })
     .update('a');
   cluster
