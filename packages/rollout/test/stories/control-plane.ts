@@ -10,7 +10,7 @@ const labelled = (labels: object) => ({ metadata: { labels } });
 const accepts = (name: string, value = 'true') => changes(name, { metadata: { annotations: { [marks.acceptEtcdOutage]: value } } });
 
 /** The ways in which a control plane node shows etcd. */
-export const signs = {
+const signs = {
   pod: (pool: Rollout, name: string) => {
     pool.pods = [...pool.pods, mirrorPod('etcd', name)];
     return labelled(controlPlane);

@@ -24,7 +24,7 @@ import { cordon, drainAndReboot, machineControllerOf, runAgents, selectByHand } 
 import { clientOf } from './client.js';
 import type { World } from './world.js';
 
-export interface Rollout {
+interface Rollout {
   /** Acts for one minute, and says whether the rollout is complete. It follows the world's target. */
   readonly act: () => boolean;
 }

@@ -4,7 +4,7 @@ import { type Picker, picker } from '../drains/picker.js';
 import type { Trouble } from '../drains/world.js';
 
 /** The version is good. The application `shop` breaks by itself for a while. */
-export const incidents = ['new pods of shop cannot be pulled', 'a release of shop crashes', 'shop crashes everywhere'] as const;
+const incidents = ['new pods of shop cannot be pulled', 'a release of shop crashes', 'shop crashes everywhere'] as const;
 export const nodeFaults = ['the network agent crashes', 'no pod starts', 'the node dies'] as const;
 export const applicationFaults = ['shop crashes', 'shop is never ready'] as const;
 export const faults = ['none', ...incidents, ...nodeFaults, ...applicationFaults] as const;

@@ -6,9 +6,8 @@ import type { RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import type { Finding } from './illness.js';
 import { crashedWithin, isActive, lastingNameOf, longestBackoff, startupAllowance, symptomOf } from './pods.js';
-import { type Testimony, witnessKey, type Witnesses } from './witnesses.js';
+import { type Finding, type Testimony, witnessKey, type Witnesses } from './witnesses.js';
 import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 
 /** A container without a readiness probe is ready between two crashes, so a workload has to run for this long. */
@@ -26,7 +25,7 @@ const isSighting = (finding: Finding): finding is Sighting => finding.wasWell ==
 /** A pod that is only slow has not failed yet. */
 export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean => hasError === true || stage === 'failed';
 
-export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
+const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
 
 /** The workloads that stand against the version. */
 export const standingOf = (context: Pick<StartContext, 'setAside'>, workloads: readonly FailedWorkload[] = []): readonly FailedWorkload[] =>

@@ -15,13 +15,8 @@ import { exposedIn } from './exposed.js';
 import { followFailedWorkloads, standingOf } from './failed-workloads.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
 import { type Tracking, worseIn } from './tracks.js';
-import { belongsToNode, type Testimony } from './witnesses.js';
+import { belongsToNode, type Finding } from './witnesses.js';
 import { isPodOf } from './workload-names.js';
-
-/** What is held against a recently updated node. Only the stage `failed` is an illness. */
-export interface Finding extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
-  readonly node: RolloutNode;
-}
 
 export interface Health {
   /** The recently updated nodes that are back in service. */

@@ -7,11 +7,11 @@ import { automatic, type RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { type Finding, type Health, illnessBlocker } from './illness.js';
+import { type Health, illnessBlocker } from './illness.js';
 import { type Trouble, troublesOf } from './pods.js';
 import type { Tracking } from './tracks.js';
 import { probesAfter } from './verdicts.js';
-import { belongsToNode } from './witnesses.js';
+import { belongsToNode, type Finding } from './witnesses.js';
 
 const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */

@@ -10,11 +10,11 @@ import { selectedPods } from '../../policy/pod-selector.js';
 import { outageOf } from '../gates/limit.js';
 import { hasSoaked, type RolloutProgress, type Trial } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import type { Finding, Health } from './illness.js';
+import type { Health } from './illness.js';
 import { drainStartOf } from './nodes.js';
 import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
 import type { Tracking } from './tracks.js';
-import { belongsToNode, witnessKey } from './witnesses.js';
+import { belongsToNode, type Finding, witnessKey } from './witnesses.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from './workload-names.js';
 
 /** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */

@@ -7,6 +7,7 @@ import { successTime } from '../../node/history.js';
 import { controllerOf, countOf, groupBy, isReady, lazy, memoized, own, podName } from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import { day } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { bounded } from './baseline.js';
@@ -32,6 +33,11 @@ export interface Testimony extends Symptom {
   readonly cause: string;
   /** Its workload is known to have run without the update. */
   readonly wasWell: boolean;
+}
+
+/** What is held against a recently updated node. Only the stage `failed` is an illness. */
+export interface Finding extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
+  readonly node: RolloutNode;
 }
 
 type Kind = Symptom['kind'] | 'restarts';

@@ -136,8 +136,10 @@ export interface RolloutProgress {
   readonly failedTrials?: number | undefined;
   /** A node was drained during the soak, because a new release crashed on a canary. */
   readonly hasTriedRelease?: boolean | undefined;
-  /** Only from earlier releases: a key of `wasReady` whose pod has failed on an updated node. */
-  readonly unproven?: { readonly witness: string } | undefined;
+  /** @deprecated Earlier releases wrote it, and it is read as one of `failedWorkloads`. */
+  readonly unproven?:
+    | { readonly witness: string; readonly missingSince?: string | undefined; readonly tries?: number | undefined }
+    | undefined;
   /** Since when only a pod that has no node yet keeps the rollout from ending. */
   readonly unplacedSince?: string | undefined;
   readonly tracked?: readonly TrackedNode[] | undefined;
