@@ -99,8 +99,9 @@ async function decide(
   // A node that is gone is unknown once it counts again.
   if (found === undefined && isChanged) return undefined;
   if (found === undefined && isWorkload(name)) {
-    const help = 'kubectl inplace explain names the workloads that have, as NAMESPACE/NAME';
-    throw new Problem('NODE_UNKNOWN', { where, detail: 'no pool has seen it fail on an updated node', help });
+    const detail = `${wanted === undefined ? 'no pool knows a' : `pool ${wanted} knows no`} failed workload of this name`;
+    const help = `kubectl inplace status prints the command for each verdict, with the workload as NAMESPACE/NAME; ${knownPools(visible)}`;
+    throw new Problem('NODE_UNKNOWN', { where, detail, help });
   }
   if (found === undefined) {
     const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');

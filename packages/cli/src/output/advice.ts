@@ -36,7 +36,11 @@ export const advice: Readonly<Record<BlockerAction['type'] | 'wait' | 'record' |
 const helps = new Map<string, (help: string, commands: Advice) => string>([
   ['UNREADABLE', (help) => `${help} in -o yaml`],
   ['RECORD_UNREADABLE', (help, commands) => commands.record(help)],
-  ['SET_ASIDE', (_, commands) => `to stop showing a node, ${commands['undo-set-aside']('NODE')}`],
+  [
+    'SET_ASIDE',
+    (help, commands) =>
+      help.replace(/undo the decision(?: about (\S+))?/, (_, name?: string) => commands['undo-set-aside'](name ?? 'NODE')),
+  ],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
   ['CHECK_MISSING', () => 'run kubectl inplace roll with --policy and the file that defines it'],
   ['ACCESS_MISSING', () => 'grant this right; "kubectl inplace manifests agent" prints the roles'],

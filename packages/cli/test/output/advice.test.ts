@@ -31,7 +31,7 @@ describe('advice', () => {
 
   it("adds commands to warnings and to an agent's problems", () => {
     const warnings: PoolWarning[] = [
-      { code: 'SET_ASIDE', detail: '', help: 'undo it' },
+      { code: 'SET_ASIDE', detail: '', help: 'to stop showing a node, undo the decision' },
       { code: 'POLICY_UNKNOWN', detail: '', help: 'pass a policy' },
       { code: 'NOBODY_LEADS', detail: '', help: 'start one' },
     ];

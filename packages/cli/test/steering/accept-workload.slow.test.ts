@@ -97,7 +97,7 @@ describe.each([
 
     expect(await run(command)).toEqual(printed('set aside as accepted'));
     const after = await explain();
-    expect(after).toContain('set aside: apps/shop, accepted');
+    expect(after).toContain('set-aside apps/shop --undo');
     expect(after).not.toMatch(/PODS_NOT_STARTING|needs a person/);
     expect(await run(command)).toEqual(printed('unchanged'));
 

@@ -1,6 +1,7 @@
 // What follows while a workload stands against the version: only a fix starts a node, and after ten minutes a person is called.
+import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, own } from '../../objects/helpers.js';
+import { listed, own, podName } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
@@ -27,37 +28,47 @@ export function standingVerdict(seen: Observation): BlockerOfPolicy | undefined 
   return workload && verdictBlockerOf(seen, workload);
 }
 
-/** Says what was seen. The version is only one of two suspects, so the application's repair comes first. */
+/** Says what was seen, and not who is at fault. */
 function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerOfPolicy {
   const { name, nodes, seenAt, wellSince } = workload;
-  const found = seen.findings.find((each) => isPodOf(workload, each.pod) && isFailing(each));
-  const node = found?.node.name ?? nodes[0];
+  const failing = seen.findings.filter((each) => isPodOf(workload, each.pod) && isFailing(each));
+  const node = failing[0]?.node.name ?? nodes[0];
   const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
-  const cause = found?.cause ?? `${titleOf(workload)} failed at ${seenAt} (${workload.seen}), and ${since}`;
-  const repair =
-    workload.hasNewTarget === true
-      ? `the other nodes wait until ${name} runs on one with the pool's new target`
-      : `repair the application if ${name} is at fault, or else give the pool a fixed version`;
-  const intro = [repair, ...nextSteps(seen, workload), 'to accept the version all the same,'].join('; ');
+  const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${seenAt} (${workload.seen}), and ${since}`;
+  const pods = failing.flatMap(({ pod }) => pod ?? []);
+  const intro = [...nextSteps(seen, workload, pods), 'to accept the version all the same,'].join('; ');
   const isCanary = seen.progress.canaries.includes(node ?? '');
   const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
   return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut));
 }
 
-/** How to get the application back onto old nodes, or away from them again. New pods prefer updated nodes, so all need the cordon. */
-function nextSteps({ context, findings, updated, ill, witnesses }: Observation, workload: FailedWorkload): readonly string[] {
-  const pods = findings.flatMap(({ pod }) => (pod !== undefined && isPodOf(workload, pod) && !belongsToNode(pod) ? pod : []));
-  const names = (nodes: readonly RolloutNode[]): string => listed(nodes.map(({ name }) => name).sort(), mostNames);
-  const waiting = context.nodes.filter(({ name, state }) => state === 'waiting' && own(ill, name) !== undefined);
-  const cordoned = [...updated, ...waiting].filter(({ marks }) => marks.cordoned);
-  const uncordon = cordoned.length === 0 ? '' : `uncordon ${names(cordoned)} and `;
-  if (pods.length === 0)
-    return workload.wellSince === undefined ? [`to try it again, ${uncordon}have a new pod of it start on an updated node`] : [];
-  if (!context.nodes.some(({ name }) => witnesses.isOld(name))) return [];
-  const open = context.nodes.filter(({ name, state, marks }) => state === 'done' && !marks.cordoned && !witnesses.isOld(name));
-  const deletion = `delete its pods there (${listed(pods.map(({ metadata }) => metadata?.name ?? '').sort(), mostNames)})`;
-  return [`to get it back onto old nodes, ${open.length === 0 ? '' : `cordon the updated nodes (${names(open)}) and `}${deletion}`];
+const namesOf = (nodes: readonly RolloutNode[]): string => listed(nodes.map(({ name }) => name).sort(), mostNames);
+
+/** The version is only one of two suspects, so the application's repair comes first. */
+function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonly Pod[]): readonly string[] {
+  const { context, findings, updated } = seen;
+  const { name, hasNewTarget, unattendedSince, wellSince } = workload;
+  const held = context.nodes.filter((each) => each.state === 'waiting' && each.marks.cordoned && takesFix(seen, each));
+  if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)}`];
+  const wait = `the other nodes wait until ${name} has run on an updated node`;
+  const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
+  if (unattendedSince === undefined || wellSince !== undefined || isStarting) return [wait];
+
+  const repair = hasNewTarget === true ? wait : `repair the application if ${name} is at fault, or else give the pool a fixed version`;
+  if (failing.length > 0) return [repair, ...rescue(seen, failing)];
+  if (updated.length === 0) return [repair];
+  const cordoned = updated.filter(({ marks }) => marks.cordoned);
+  const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
+  return [repair, `to try it again, ${uncordon}have a new pod of it start on an updated node`];
+}
+
+/** How to get an application back onto old nodes. New pods prefer updated nodes, so all of those need the cordon. */
+function rescue({ context: { nodes }, witnesses }: Observation, pods: readonly Pod[]): readonly string[] {
+  if (pods.some(belongsToNode) || !nodes.some(({ name }) => witnesses.isOld(name))) return [];
+  const open = nodes.filter(({ name, state, marks }) => state === 'done' && !marks.cordoned && !witnesses.isOld(name));
+  const cordon = open.length === 0 ? '' : `cordon the updated nodes (${namesOf(open)}) and `;
+  return [`to get it back onto old nodes, ${cordon}delete its pods there (${listed(pods.map(podName).sort(), mostNames)})`];
 }
 
 /** A workload that has failed for less than five minutes, and now seems to run. */

@@ -11,7 +11,7 @@ import { countOf, groupBy, listed, nameOf, podName, zoneOf } from '../../objects
 import type { Evidence, Subject } from './evidence.js';
 import type { RolloutNode } from '../node.js';
 import { isServing, nothingStarts, symptomOf } from '../observe/pods.js';
-import { type SetAsideNodes, setAsideText } from '../record/set-aside.js';
+import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
 import { type NodeVersions, versionsOf } from './versions.js';
@@ -114,11 +114,16 @@ export function startWarnings(
   return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting) ? [{ code: 'NOTHING_STARTS', detail, help }] : [];
 }
 
-/** Nodes that are set aside and no longer exist have no line of their own in a report. */
+/** Accepted workloads, and nodes that are set aside and no longer exist, have no line of their own in a report. */
 export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string[]): readonly PoolWarning[] {
-  const absent = [...setAside].filter(([name]) => !shown.includes(name)).map(([name, entry]) => `${name}, ${setAsideText(entry)}`);
-  const help = 'to stop showing a node, undo the decision';
-  return absent.length === 0 ? [] : [{ code: 'SET_ASIDE', detail: `set aside: ${absent.join('; ')}`, help }];
+  const accepted = [...setAside.keys()].filter(isWorkloadName).map((name): PoolWarning => ({
+    code: 'SET_ASIDE',
+    detail: `the version is accepted although ${name} has failed on it`,
+    help: `to stop the rollout again, undo the decision about ${name}`,
+  }));
+  const absent = [...setAside].filter(([name]) => !shown.includes(name) && !isWorkloadName(name));
+  const detail = `set aside: ${absent.map(([name, entry]) => `${name}, ${setAsideText(entry)}`).join('; ')}`;
+  return absent.length === 0 ? accepted : [...accepted, { code: 'SET_ASIDE', detail, help: 'to stop showing a node, undo the decision' }];
 }
 
 /** The objects do not show whether the owner of the taint is still running, so every closed node is named. */

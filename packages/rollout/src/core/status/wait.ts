@@ -120,7 +120,9 @@ export function activityOf(rollout: RolloutContext, { starting = [], isEdited = 
   const { nodes, podsOn, record, cluster, now } = rollout;
   const time = Date.parse(now);
   const pods: [string, number][] = [];
-  let progressAt = 0;
+  // A person's decision is progress too, or the pool would call again as it goes on.
+  const decisions = [...rollout.setAside.values()].map(({ at = '' }) => Date.parse(at)).filter((each) => each <= time);
+  let progressAt = Math.max(0, ...decisions);
   for (const { name, state, isUntouched: isDraining, marks: found } of nodes) {
     // The fewest so far, so that a drain which starts again is no progress.
     const fewest = own(record?.stall?.pods, name) ?? Infinity;
