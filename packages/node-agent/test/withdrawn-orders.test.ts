@@ -50,6 +50,19 @@ describe('a worker of an InPlacePool', () => {
     expect(host.done).toEqual(['prepare', 'apply']);
   });
 
+  it('does so too if the outage begins late in the step', async () => {
+    let killedAt = Infinity;
+    function killed({ memory }: Host) {
+      killedAt = Math.min(killedAt, memory.now());
+      memory.setNode(registeredAgain);
+      return { exitCode: 143 };
+    }
+    const host = createHost(rebooting, { apply: killed });
+    host.drain();
+    await host.pass(2, () => (host.state.isAway = host.memory.now() >= killedAt && host.memory.now() < killedAt + 40_000));
+    expect(host.done).toEqual(['prepare', 'apply']);
+  });
+
   it.each<[string, (host: Host) => unknown]>([
     ['its Node is gone', ({ memory }) => memory.setNode(() => undefined)],
     ['the API server stays away', ({ state }) => (state.isAway = true)],

@@ -13,8 +13,8 @@ export interface PoolFacts extends Moment {
   readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'> & Partial<Timeouts>;
   /** Read only if `needsNode` or `looksAtNode`. */
   readonly node?: Node | undefined;
-  /** That look has failed, so an absent `node` says nothing. */
-  readonly isNodeUnread?: boolean;
+  /** Since when the Node could not be read before a step that needs it drained, on the monotonic clock. */
+  readonly unreadSince?: number | undefined;
   /** One for each pool that the node obeys. Read only between runs. */
   readonly duties?: readonly Duty[];
   /** Node and pools come from consistent reads that were made for this decision. */

@@ -52,14 +52,18 @@ export interface PoolMemory {
   askedAt?: number;
   /** When the Node was last read, on the monotonic clock. */
   readAt?: number;
+  unreadSince?: PoolFacts['unreadSince'];
 }
 
 /** Reads only what the decision needs, so that a run does not depend on the API server. */
 export async function observe(journal: PoolJournal, memory: PoolMemory, agent: PoolAgent): Promise<PoolFacts> {
   const { ports, timeouts } = agent;
   const bootID = await ports.host.bootID();
+  const read = needsNode(journal, bootID) ? await readCluster(journal, memory, agent) : undefined;
+  const tried = read === undefined && looksAtNode(journal, bootID) ? await tryNode(ports, memory) : undefined;
+  memory.unreadSince = tried?.unreadSince;
   return {
-    ...(needsNode(journal, bootID) ? await readCluster(journal, memory, agent) : looksAtNode(journal, bootID) && (await tryNode(ports))),
+    ...(read ?? tried),
     command: journal.command && (await lookAt(journal.command, memory.ended, bootID, ports)),
     isRebootRequired: journal.run?.work.reboot === 'IfRequired' && (await isRebootRequired(ports)),
     isGoingDown: journal.run !== undefined && isJudged(journal.run) && (await isGoingDown(ports)),
@@ -75,10 +79,10 @@ export async function observe(journal: PoolJournal, memory: PoolMemory, agent: P
   };
 }
 
-const tryNode = ({ api }: PoolPorts): Promise<Partial<PoolFacts>> =>
+const tryNode = ({ api, clock }: PoolPorts, memory: PoolMemory): Promise<Partial<PoolFacts>> =>
   api.getNode().then(
     (node) => ({ node }),
-    () => ({ isNodeUnread: true }),
+    () => ({ unreadSince: memory.unreadSince ?? monotonic(clock) }),
   );
 
 /** Debian and Ubuntu write the first file, and SUSE the second. */

@@ -79,8 +79,8 @@ const notApplied: PoolFailure = `APPLY_FAILED: apply was not started, because ${
 
 /** What to do instead of a step that needs a drained node. Undefined if the step may go ahead. */
 function unlessDrained(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction | undefined {
-  const { node, isNodeUnread, since, timeouts } = facts;
-  if (isNodeUnread === true) return since - run.since < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
+  const { node, unreadSince, since, timeouts } = facts;
+  if (unreadSince !== undefined) return since - unreadSince < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
   return isWithdrawn(node, run.order) ? fail(facts, run, failure) : undefined;
 }
 
