@@ -30,6 +30,7 @@ describe('a ReadyForUpdate condition that a person has appended', () => {
     ['is used up by a success', node([failure, request], 'successful'), false, 'Succeeded'],
     ['does not start the next update', node([reported('UpdateSuccessful'), request]), false, 'Selected'],
     ['does not cut a drain short', node([request, reported('SelectedForUpdate')]), false, 'Draining'],
+    ['waits while gardenlet drains', node([failure, request], 'failed', { [marks.gardenletDrainStart]: now }), false, 'Failed'],
     ['waits for a new drain if our controller has claimed the node', node([failure, request], 'failed', claim), false, 'Failed'],
   ])('%s', (_, given, ready, phase) => {
     expect([readiness(given).ready, decodeNode(given).phase]).toEqual([ready, phase]);

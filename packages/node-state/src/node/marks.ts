@@ -67,7 +67,8 @@ export function inPlaceCondition(node: Node): Condition | undefined {
   if (conditions.length < 2) return conditions[0];
   const reported = conditions.find((each) => !isReadyCondition(each)) ?? conditions[0];
   const isStillFailed = reported?.reason === 'UpdateFailed' && !readResults(labelsOf(node)).includes('successful');
-  return isStillFailed ? (conditions.findLast(isReadyCondition) ?? reported) : reported;
+  const isBeingDrained = has(annotationsOf(node), marks.gardenletDrainStart);
+  return isStillFailed && !isBeingDrained ? (conditions.findLast(isReadyCondition) ?? reported) : reported;
 }
 
 /** How many conditions a person has appended to retry the update. If the node had none before, only the manual's message tells. */
