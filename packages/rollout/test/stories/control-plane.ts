@@ -60,6 +60,21 @@ export const controlPlanes: readonly Story[] = [
     ],
     says: 'annotate both nodes with inplace.gardener.cloud/accept-etcd-outage=true',
   },
+  {
+    title: 'a node that has lost its vote and its role is no third etcd member',
+    notFor: 'twoEtcdMembers',
+    size: 2,
+    steps: [
+      [
+        inTurn(
+          members('condition', first, second),
+          members('role', first, second),
+          joins('condition', { status: { conditions: [ready, { type: 'EtcdIsVoter', status: 'False' }] } }),
+        ),
+        stopped,
+      ],
+    ],
+  },
   ...Object.entries({
     'is deleted': (pool: Rollout) => (pool.otherNodes = []),
     'loses its role': joins('pod', { ...notReady, ...labelled({ [marks.controlPlane]: null }) }),

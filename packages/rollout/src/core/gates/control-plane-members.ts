@@ -39,7 +39,8 @@ const isEtcd = (sign: string | undefined): boolean => sign === 'etcd' || sign ==
 
 /** The names of the nodes that show etcd, if they are exactly two. A third that should counts too: its pod may be missing for a moment. */
 export function etcdPair(members: readonly Node[], podsOn: PodsOn, expectedOf: (node: Node) => Signs): readonly string[] {
-  const showing = members.filter((node) => rolesOf(node).includes(etcdRole) || signsOf(node, podsOn).some(isEtcd));
+  const hasLeft = (node: Node): boolean => findCondition(node, voter)?.status === 'False' && !expectedOf(node).some(isEtcd);
+  const showing = members.filter((node) => rolesOf(node).includes(etcdRole) || (signsOf(node, podsOn).some(isEtcd) && !hasLeft(node)));
   const hasThird = members.some((node) => !showing.includes(node) && expectedOf(node).some(isEtcd));
   return showing.length === 2 && !hasThird ? showing.map(nameOf) : [];
 }
