@@ -133,7 +133,7 @@ function foreignIn(text: string, field: string, isDefined: (name: string) => boo
   for (const { 0: all, 1: bracket, 2: name = '', index } of text.matchAll(dollarVariable)) {
     if (bracket !== '(' && isDefined(name)) continue;
     const isUpper = name === name.toUpperCase();
-    const startsWord = !/\w/.test(text[index - 1] ?? '');
+    const startsWord = !/\w\$?$/.test(text.slice(Math.max(0, index - 2), index));
     const isForNode = namesNode(name) && (isUpper ? startsWord || name.startsWith('NODE') : isRequest && startsWord);
     if (isForNode) return `has ${all}, which is not replaced; write $(NODE_NAME)`;
     const isVariable = bracket !== undefined || (startsWord && (isUpper || field === 'query'));

@@ -145,7 +145,7 @@ describe('a variable of another tool', () => {
   it.each([
     { query: 'up{job=~"^(a|b)$", pod=~"a$|b$", node=~"$(NODE_NAME)$"}' },
     { query: 'label_replace(up, "a", "$1_x ${1}y $HOST ${port}", "instance", "(?P<HOST>.*):(?<port>.*)")' },
-    { query: 'windows_service_state{name="MSSQL$SQLEXPRESS", class="Outer$Host", volume="C$"}' },
+    { query: 'windows_service_state{name="MSSQL$SQLEXPRESS", class="Outer$Host", lambda="Outer$$Lambda", volume="C$"}' },
     { query: 'up{topic=~"[$]SYS/.*|\\\\$JS"}' },
     { url: 'https://a/$metadata/%24LATEST?$filter=a&$top=1', headers: { a: 'k$EY' } },
     { body: { text: 'costs $USD 5, see $HOME' } },
