@@ -73,6 +73,7 @@ export const controlPlanes: readonly Story[] = [
         ),
         stopped,
       ],
+      [joins('condition', labelled(etcdRole)), '1 2 → done'],
     ],
   },
   ...Object.entries({
