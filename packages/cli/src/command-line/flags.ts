@@ -33,7 +33,11 @@ export const flags = {
     about: 'maximum number or percentage of unavailable nodes (default: 1 in manual pools)',
   },
   canary: { type: 'string', value: 'N', about: 'nodes to update before all others (default: 0, or 1 with --soak)' },
-  soak: { type: 'string', value: 'DURATION', about: 'how long the canaries must stay healthy, for example 1h30m or 2d (default: 1m)' },
+  soak: {
+    type: 'string',
+    value: 'DURATION',
+    about: 'how long the canaries must stay healthy, for example 1h30m or 2d; 1m with --canary alone',
+  },
   'pause-between-waves': { type: 'string', value: 'DURATION', about: 'pause after each wave, for example 10m' },
   order: {
     type: 'string',
