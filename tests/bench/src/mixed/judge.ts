@@ -1,4 +1,4 @@
-// The promises about versions, held against what happens in the world. Of the pool, it reads only what a person is told.
+// Checks the promises about versions against what happens in the world. It reads the pool's status, and never its record.
 import { marks } from '@gardener-inplace/api';
 import type { World } from '../drains/world.js';
 import { firstTarget } from './kubelets.js';

@@ -87,7 +87,8 @@ export function decideStarts(given: StartContext): Starts {
   );
   const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
   const times = [...closingTimes(progress, context.time), ...verdictTimes(seen)];
-  const [requeueAt] = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
+  const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
+  const requeueAt = changes[0];
   const isTrial = dueTrial(context, progress, seen);
   const isTrialDue =
     isTrial !== undefined && (trialRunning({ ...seen, progress }) !== undefined || waiting.some(({ name }) => isTrial(name)));

@@ -6,7 +6,9 @@ import { first } from './rollouts.js';
 const driver = 'gpu.example.com';
 const well = {};
 const tainted = (effect: string, key = 'example.com/xid') => ({ taints: [{ key, effect }] });
-const [failed, evicting, benchmark] = [tainted('NoSchedule'), tainted('NoExecute'), tainted('NoSchedule', 'example.com/benchmark')];
+const failed = tainted('NoSchedule');
+const evicting = tainted('NoExecute');
+const benchmark = tainted('NoSchedule', 'example.com/benchmark');
 const slicesOf = (devices: readonly object[]) => [{ spec: { nodeName: first, driver, pool: { name: first, generation: 1 }, devices } }];
 
 describe.each((Object.keys(kinds) as readonly Kind[]).filter((kind) => !kind.startsWith('manual')))('%s', (kind) => {
