@@ -71,3 +71,22 @@ describe('an InPlacePool whose Leases cannot be listed', () => {
     expect(await needsPerson()).toBe(false);
   });
 });
+
+describe('an InPlacePool whose nodes cannot be read after a restart', () => {
+  it('calls a person although it has never been planned, and finishes once they can', async () => {
+    pool = await startAnyPool('runInPlacePools');
+    await pool.start();
+    await pool.until(() => pool.updated.length === 1);
+    const mend = pool.cluster.faults.add({
+      match: { resource: 'nodes', verb: 'get', userAgent: 'program' },
+      effect: { type: 'error', code: 500 },
+    });
+    await pool.wait(0.5);
+    await pool.start();
+    await pool.wait(12);
+    expect([await needsPerson(), conditions()['Blocked']]).toEqual([true, 'True ReadFailed']);
+    mend();
+    await pool.until(isComplete);
+    expect([await needsPerson(), pool.updated.length]).toEqual([false, 3]);
+  });
+});

@@ -166,7 +166,7 @@ export function createReconciler(
     if (around.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
     const wasIdle = work === undefined;
     const failedTo = (what: string) => async (error: unknown) => {
-      if (!wasIdle) await reportFailedRead(error, what, signal);
+      await reportFailedRead(error, what, signal);
       throw error;
     };
     const heartbeats = wasIdle ? undefined : await around.heartbeats.read(signal).catch(failedTo('list the Leases in kube-node-lease'));
