@@ -11,6 +11,9 @@ const toleration = 5;
 /** Soon enough to show within a canary's soak. */
 const diesAfter = 3;
 
+/** A pod is pending when it lands, whatever becomes of it. */
+const notCreated: ModelContainer = { restarts: 0, trouble: 'stuck' };
+
 function troubleByVersion({ fault }: Story, { app }: ModelPod): Trouble | undefined {
   if (fault === 'the network agent crashes') return app === 'network' ? 'crashes' : 'stuck';
   if (fault === 'no pod starts') return app === 'network' ? undefined : 'stuck';
@@ -85,6 +88,9 @@ function killNodes(world: World): void {
 export function runKubelets(world: World, story: Story): void {
   world.controllers.push(() => {
     if (story.fault === 'the node dies' && world.target === firstTarget) killNodes(world);
-    for (const pod of world.pods) if (pod.node !== undefined && pod.goneAt === undefined) runPod(world, story, pod, pod.node);
+    for (const pod of world.pods.filter(({ goneAt }) => goneAt === undefined)) {
+      if (pod.node === undefined) pod.container = notCreated;
+      else runPod(world, story, pod, pod.node);
+    }
   });
 }
