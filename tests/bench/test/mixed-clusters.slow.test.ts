@@ -6,7 +6,7 @@ import { faults, reactions, storyOf, titleOf } from '../src/mixed/story.js';
 const { MIXED_SEED: first, MIXED_SEEDS: count } = process.env;
 const isShort = first === undefined && count === undefined;
 
-const fixedSeeds = [15, 27, 42, 46, 54, 56, 59, 61, 63, 86, 89, 116, 118, 121];
+const fixedSeeds = [15, 27, 42, 46, 54, 56, 59, 61, 63, 86, 89, 116, 118, 121, 348, 362];
 const seeds = isShort ? fixedSeeds : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? 1) + index);
 
 const outcomes = new Map<number, Outcome>();

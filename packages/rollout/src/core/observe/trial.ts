@@ -8,11 +8,12 @@ import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { outageOf } from '../gates/limit.js';
+import type { RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress, type Trial } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import type { Health } from './illness.js';
 import { drainStartOf } from './nodes.js';
-import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
+import { isActive, isCrashLooping, isServing, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
 import type { Tracking } from './tracks.js';
 import { belongsToNode, type Finding, witnessKey } from './witnesses.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from './workload-names.js';
@@ -39,11 +40,15 @@ export function objections({ trial, canaries }: RolloutProgress, { findings, upd
   const isRunning = trial !== undefined && trial.outcome === undefined;
   const counts = ({ node, pod, stage }: Finding): boolean =>
     node.state === 'done' && ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
-  const away = updated.filter((each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady));
-  return [
-    ...findings.filter(counts),
-    ...away.map((node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const),
-  ];
+  const failureOf = (node: RolloutNode): string | undefined => {
+    if (node.marks.cordoned || !node.isReady) return `the node is ${outageOf(node.node)}`;
+    return trial?.firstPods === 'gone' ? 'the pods that were moved to it were deleted before any had started' : undefined;
+  };
+  const ofCanaries = updated.flatMap((node): readonly Finding[] => {
+    const cause = isRunning && canaries.includes(node.name) ? failureOf(node) : undefined;
+    return cause === undefined ? [] : [{ node, stage: 'failed', cause }];
+  });
+  return [...findings.filter(counts), ...ofCanaries];
 }
 
 /** Returns a function that says whether a node's drain would try the canary. Undefined if no such trial is due. */
@@ -96,6 +101,14 @@ export function observeTrials(context: StartContext, progress: RolloutProgress, 
   return { trial, failedTrials: trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined };
 }
 
+/** A release or an autoscaler may delete pods that hang before their time is up. That must not pass for a canary on which none landed. */
+function firstPodsOf({ podsOn }: StartContext, progress: RolloutProgress, health: Health): Trial['firstPods'] {
+  const hasOneStarted = health.updated.some(({ name }) => podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod)));
+  if (hasOneStarted) return undefined;
+  if (objections(progress, health).some(({ wasWell }) => wasWell)) return 'starting';
+  return progress.trial?.firstPods === undefined ? undefined : 'gone';
+}
+
 function observeTrial(context: StartContext, progress: RolloutProgress, health: Health): Trial | undefined {
   const { trial, wasReady } = progress;
   const { rules, nodeNamed, podsOn, podSelector, time, now } = context;
@@ -109,9 +122,10 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
     const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
     const isTooSlow = givesBack === true && time >= Date.parse(drainStartOf(each) ?? '') + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
-    const isCalm = objections(progress, health).length === 0;
+    const firstPods = firstPodsOf(context, progress, health);
+    const isCalm = objections({ ...progress, trial: { ...trial, firstPods } }, health).length === 0;
     const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
-    if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };
+    if (!isOver) return { node, givesBack, drainedAt, firstPods, calmSince: isCalm ? calmSince : undefined };
   }
   const hasRun = [...triedWorkloads(context, health)].some((key) => own(wasReady, key) !== undefined);
   return { node, givesBack, outcome: hasRun ? 'ran' : 'idle' };

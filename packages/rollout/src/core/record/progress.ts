@@ -71,6 +71,8 @@ export interface Trial {
   readonly drainedAt?: string | undefined;
   /** Since when no pod has been starting on an updated node. */
   readonly calmSince?: string | undefined;
+  /** While no pod runs on the updated nodes: what has become of those that landed there. */
+  readonly firstPods?: 'starting' | 'gone' | undefined;
   /** `idle`: no evicted pod has run on an updated node. */
   readonly outcome?: 'ran' | 'idle' | undefined;
   /** It tries a workload that stands against the version, or may, so the node is given back whatever happens. */
@@ -254,7 +256,17 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   failedWorkloads: list(failedWorkloadShape),
   exposed: list(text),
   proven: map(amount),
-  trial: object({ node: text, drainedAt: recent, calmSince: recent, outcome: oneOf('ran', 'idle'), givesBack: flag }, ['node']),
+  trial: object(
+    {
+      node: text,
+      drainedAt: recent,
+      calmSince: recent,
+      firstPods: oneOf('starting', 'gone'),
+      outcome: oneOf('ran', 'idle'),
+      givesBack: flag,
+    },
+    ['node'],
+  ),
   failedTrials: amount,
   hasTriedRelease: flag,
   unproven: object({ witness: text }, ['witness']),

@@ -216,6 +216,22 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     expect([pool.after(60), isOrdered(pool), pool.node(second).spec?.unschedulable ?? false]).toEqual([2, false, false]);
   });
 
+  it('is given back, and the next one tried, if they are deleted before any has started', () => {
+    const pool = drained(app('web', first, pulling));
+    pool.after(10);
+    pool.pods = [app('api', third)];
+    pool.after(0);
+    expect([isOrdered(pool), pool.state()]).toEqual([false, 'away 3']);
+  });
+
+  it('is updated if one is deleted while it starts, and another runs', () => {
+    const pool = drained(app('web', first, pulling));
+    pool.after(10);
+    pool.pods = [app('api', first)];
+    pool.after(0);
+    expect([pool.after(1), isOrdered(pool)]).toEqual([4, true]);
+  });
+
   it('is tried three times at most on a canary that dies each time', () => {
     const pool = drained(app('web', first, pulling));
     for (let round = 0; round < 5; round += 1) {
