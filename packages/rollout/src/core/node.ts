@@ -2,7 +2,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import { type Obstacle, readMarks } from '@gardener-inplace/node-state/internal';
-import type { Refusal } from '../node/history.js';
+import { hasOpenAttempt, type Refusal } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
 
 /**
@@ -106,6 +106,9 @@ export const nodeInState = (node: Node, state: Standing['state'], selection: Sel
 });
 
 export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean => selection === 'by-person';
+
+/** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
+export const mayBeCalledOff = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
 
 /** The nodes that no person has to select. */
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(nodes: readonly N[]): readonly N[] =>

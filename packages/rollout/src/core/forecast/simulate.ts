@@ -111,7 +111,7 @@ function startingPoint(input: ForecastInput, now: string) {
   // A verdict outlasts its pods, so only a fix is assumed to end it.
   const mayBeFixed = (name: string): boolean => (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
   const failedWorkloads = seen.standing.filter((each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed));
-  const recovered = { workloads: [], ill: undefined, failedWorkloads, failedTrials: undefined };
+  const recovered = { workloads: [], ill: undefined, failedWorkloads, awaitsFirstPod: undefined, failedTrials: undefined };
   const progress = { ...seen.progress, ...soak, ...recovered, hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);

@@ -39,7 +39,13 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
   const kept = progress.canaries.filter(serves);
   const hasLostUnwell = progress.canaries.some((name) => !kept.includes(name) && wasUnwell(context, name));
   if (hasLostUnwell) {
-    const withoutProof = { soakingSince: undefined, soakedAt: undefined, failedTrials: undefined, canaries: kept };
+    const withoutProof = {
+      soakingSince: undefined,
+      soakedAt: undefined,
+      awaitsFirstPod: undefined,
+      failedTrials: undefined,
+      canaries: kept,
+    };
     const trial = progress.trial?.outcome === undefined ? progress.trial : undefined;
     return observeCanaries(context, { ...progress, ...withoutProof, trial }, tracking);
   }

@@ -8,12 +8,13 @@ import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { outageOf } from '../gates/limit.js';
-import type { RolloutNode } from '../node.js';
-import { hasSoaked, type RolloutProgress, type Trial } from '../record/progress.js';
+import { mayBeCalledOff } from '../node.js';
+import { hasSoaked, type RolloutProgress } from '../record/progress.js';
+import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 import type { Health } from './illness.js';
 import { drainStartOf } from './nodes.js';
-import { isActive, isCrashLooping, isServing, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
+import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
 import type { Tracking } from './tracks.js';
 import { belongsToNode, type Finding, witnessKey } from './witnesses.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from './workload-names.js';
@@ -40,15 +41,14 @@ export function objections({ trial, canaries }: RolloutProgress, { findings, upd
   const isRunning = trial !== undefined && trial.outcome === undefined;
   const counts = ({ node, pod, stage }: Finding): boolean =>
     node.state === 'done' && ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
-  const failureOf = (node: RolloutNode): string | undefined => {
-    if (node.marks.cordoned || !node.isReady) return `the node is ${outageOf(node.node)}`;
-    return trial?.firstPods === 'gone' ? 'the pods that were moved to it were deleted before any had started' : undefined;
-  };
-  const ofCanaries = updated.flatMap((node): readonly Finding[] => {
-    const cause = isRunning && canaries.includes(node.name) ? failureOf(node) : undefined;
-    return cause === undefined ? [] : [{ node, stage: 'failed', cause }];
-  });
-  return [...findings.filter(counts), ...ofCanaries];
+  const away = updated.filter((each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady));
+  const tried = updated.find(({ name }) => canaries.includes(name)) ?? updated[0];
+  const cause = 'pods have landed, and none has ever started';
+  return [
+    ...findings.filter(counts),
+    ...(trial?.hasFailed === true && tried !== undefined ? [{ node: tried, stage: 'failed', cause } as const] : []),
+    ...away.map((node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const),
+  ];
 }
 
 /** Returns a function that says whether a node's drain would try the canary. Undefined if no such trial is due. */
@@ -95,22 +95,27 @@ function crashingReleases({ podsOn, rules }: StartContext, progress: RolloutProg
 /** Brings the trial up to date, and counts those that a canary does not survive. A workload's failure gives a verdict instead. */
 export function observeTrials(context: StartContext, progress: RolloutProgress, health: Health) {
   const { trial: before, failedTrials = 0 } = progress;
-  const trial = observeTrial(context, progress, health);
+  const awaitsFirstPod = isFirstPodAwaited(context, progress, health) || undefined;
+  const trial = observeTrial(context, { ...progress, awaitsFirstPod }, health);
   const isAboutNode = ({ stage, pod }: Finding): boolean => stage === 'failed' && pod === undefined;
   const hasFailed = before !== undefined && trial === undefined && objections(progress, health).some(isAboutNode);
-  return { trial, failedTrials: trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined };
+  return { trial, awaitsFirstPod, failedTrials: trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined };
 }
 
+/** Whether a pod that has landed on an updated node is in this phase. */
+const hasPodIn = (phase: string, { podsOn }: StartContext, { updated }: Health): boolean =>
+  updated.some(({ name }) => podsOn(name).some((pod) => pod.status?.phase === phase && isActive(pod) && !belongsToNode(pod)));
+
 /** A release or an autoscaler may delete pods that hang before their time is up. That must not pass for a canary on which none landed. */
-function firstPodsOf({ podsOn }: StartContext, progress: RolloutProgress, health: Health): Trial['firstPods'] {
-  const hasOneStarted = health.updated.some(({ name }) => podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod)));
-  if (hasOneStarted) return undefined;
-  if (objections(progress, health).some(({ wasWell }) => wasWell)) return 'starting';
-  return progress.trial?.firstPods === undefined ? undefined : 'gone';
+function isFirstPodAwaited(context: StartContext, progress: RolloutProgress, health: Health): boolean {
+  const { trial, awaitsFirstPod = false } = progress;
+  const triesCanary = trial !== undefined && trial.outcome === undefined && trial.givesBack !== true;
+  const hasLanded = triesCanary && objections(progress, health).some(({ pod, wasWell }) => wasWell && pod?.status?.phase === 'Pending');
+  return (awaitsFirstPod || hasLanded) && !hasPodIn('Running', context, health);
 }
 
 function observeTrial(context: StartContext, progress: RolloutProgress, health: Health): Trial | undefined {
-  const { trial, wasReady } = progress;
+  const { trial, wasReady, awaitsFirstPod = false } = progress;
   const { rules, nodeNamed, podsOn, podSelector, time, now } = context;
   if (trial === undefined || (rules.canary === 0 && trial.givesBack !== true)) return undefined;
   const each = nodeNamed(trial.node);
@@ -119,13 +124,14 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   if (each === undefined || each.state === 'failed') return undefined;
   const { node, givesBack, drainedAt = now, calmSince = now } = trial;
   if (each.state !== 'done') {
+    if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
     const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
     const isTooSlow = givesBack === true && time >= Date.parse(drainStartOf(each) ?? '') + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
-    const firstPods = firstPodsOf(context, progress, health);
-    const isCalm = objections({ ...progress, trial: { ...trial, firstPods } }, health).length === 0;
+    const isCalm = objections(progress, health).length === 0 && !(awaitsFirstPod && hasPodIn('Pending', context, health));
     const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
-    if (!isOver) return { node, givesBack, drainedAt, firstPods, calmSince: isCalm ? calmSince : undefined };
+    if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };
+    if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each)) return { node, hasFailed: true };
   }
   const hasRun = [...triedWorkloads(context, health)].some((key) => own(wasReady, key) !== undefined);
   return { node, givesBack, outcome: hasRun ? 'ran' : 'idle' };

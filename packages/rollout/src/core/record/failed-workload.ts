@@ -1,4 +1,5 @@
-import { amount, flag, list, moment, object, scalar, text } from '@gardener-inplace/node-state/internal';
+import { amount, flag, list, moment, object, text } from '@gardener-inplace/node-state/internal';
+import { oneOf, recent } from './shapes.js';
 
 /**
  * A workload that was well before, has failed on updated nodes, and has not run on one since. After five minutes of that it stands against
@@ -41,7 +42,7 @@ export const failedWorkloadShape = object(
     name: text,
     lastingName: text,
     witness: text,
-    trouble: scalar('fails or unready', (value) => value === 'fails' || value === 'unready'),
+    trouble: oneOf('fails', 'unready'),
     nodes: list(text),
     seen: text,
     seenAt: moment,
@@ -50,7 +51,7 @@ export const failedWorkloadShape = object(
     wellSince: moment,
     stands: flag,
     hasNewTarget: flag,
-    unattendedSince: scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value))),
+    unattendedSince: recent,
     trials: amount,
     notified: list(text),
   },

@@ -1,8 +1,10 @@
-import { amount, flag, list, map, moment, object, scalar, type Shape, text } from '@gardener-inplace/node-state/internal';
+import { amount, flag, list, map, object, scalar, type Shape, text } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
 import type { CheckResult, HookedNode } from '../gates/calls/types.js';
 import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
+import { oneOf, recent } from './shapes.js';
+import { type Trial, trialShape } from './trial.js';
 
 /** What a node was like before its update. */
 export interface Baseline {
@@ -65,20 +67,6 @@ export interface ClosedNode {
   readonly stuckSince?: string | undefined;
 }
 
-/** A drain that tries the updated nodes under load. */
-export interface Trial {
-  readonly node: string;
-  readonly drainedAt?: string | undefined;
-  /** Since when no pod has been starting on an updated node. */
-  readonly calmSince?: string | undefined;
-  /** While no pod runs on the updated nodes: what has become of those that landed there. */
-  readonly firstPods?: 'starting' | 'gone' | undefined;
-  /** `idle`: no evicted pod has run on an updated node. */
-  readonly outcome?: 'ran' | 'idle' | undefined;
-  /** It tries a workload that stands against the version, or may, so the node is given back whatever happens. */
-  readonly givesBack?: boolean | undefined;
-}
-
 export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'lastEndedAt'>;
 
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
@@ -134,6 +122,8 @@ export interface RolloutProgress {
   /** By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to this time, in milliseconds. */
   readonly proven?: Readonly<Record<string, number>> | undefined;
   readonly trial?: Trial | undefined;
+  /** Pods have landed on updated nodes during a trial, and none has started there. */
+  readonly awaitsFirstPod?: boolean | undefined;
   /** How many trials in a row a canary has not survived. */
   readonly failedTrials?: number | undefined;
   /** A node was drained during the soak, because a new release crashed on a canary. */
@@ -191,11 +181,6 @@ export function packTracks(tracks: readonly Track[]): Pick<RolloutProgress, 'tra
     });
   return { tracked: tracked.length > 0 ? tracked : undefined, baselines: baselines.length > 0 ? baselines : undefined };
 }
-
-/** Sums with a time beyond the year 9999 could overflow a Date. */
-const recent = scalar('a time', (value) => moment.fits(value) && /^\d{4}-/.test(String(value)));
-
-const oneOf = (...names: readonly unknown[]): Shape => scalar(names.join(' or '), (value) => names.includes(value));
 
 const trackedNode = object(
   {
@@ -256,17 +241,8 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   failedWorkloads: list(failedWorkloadShape),
   exposed: list(text),
   proven: map(amount),
-  trial: object(
-    {
-      node: text,
-      drainedAt: recent,
-      calmSince: recent,
-      firstPods: oneOf('starting', 'gone'),
-      outcome: oneOf('ran', 'idle'),
-      givesBack: flag,
-    },
-    ['node'],
-  ),
+  trial: trialShape,
+  awaitsFirstPod: flag,
   failedTrials: amount,
   hasTriedRelease: flag,
   unproven: object({ witness: text }, ['witness']),

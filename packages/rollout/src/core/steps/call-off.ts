@@ -1,19 +1,15 @@
 // Applies `DrainOrders` to one node.
-import { hasOpenAttempt } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { mayBeCalledOff, type RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 import { drainOf } from './drain.js';
-
-/** A node that may be half updated has to go on, and a person has chosen its time. */
-const isOurs = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
 
 const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
   record?.progress?.trial?.givesBack === true && record.progress.trial.node === name;
 
 /** Why a drain is called off. */
 export function whyCalledOff(rollout: RolloutContext, each: RolloutNode): string | undefined {
-  if (!isOurs(each)) return undefined;
+  if (!mayBeCalledOff(each)) return undefined;
   const { harm, fixes, retrial } = rollout.starts().drains;
   if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : harm;
   if (retrial !== each.name) return harm ?? 'its pods have been tried on the updated nodes';
@@ -34,5 +30,5 @@ export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocke
 /** Why a node is not updated yet: a workload has begun to fail on an updated node. */
 export function awaitedVerdict({ starts }: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { doubt, fixes } = starts().drains;
-  return isOurs(each) && !fixes.includes(each.name) ? doubt : undefined;
+  return mayBeCalledOff(each) && !fixes.includes(each.name) ? doubt : undefined;
 }

@@ -216,18 +216,50 @@ describe.each(draining)('the node that tries the canary, %s', (kind) => {
     expect([pool.after(60), isOrdered(pool), pool.node(second).spec?.unschedulable ?? false]).toEqual([2, false, false]);
   });
 
-  it('is given back, and the next one tried, if they are deleted before any has started', () => {
+  /** The pod has hung on the canary for ten minutes, and is then deleted. */
+  function vanished(...others: readonly Pod[]): Rollout {
     const pool = drained(app('web', first, pulling));
     pool.after(10);
-    pool.pods = [app('api', third)];
+    pool.pods = [app('api', third), ...others];
+    return pool;
+  }
+
+  it.each([1, 60])('is given back, and the next one tried, %i minutes after they were deleted without a start', (minutes) => {
+    const pool = vanished();
     pool.after(0);
+    pool.after(minutes);
     expect([isOrdered(pool), pool.state()]).toEqual([false, 'away 3']);
   });
 
-  it('is updated if one is deleted while it starts, and another runs', () => {
-    const pool = drained(app('web', first, pulling));
+  it('is given back if they were deleted without a start while its drain went on', () => {
+    const pool = afterFirst(kind, [app('web', second), app('api', third)], { canary: 1, soak: '10m', maxUnavailable: 3 });
+    const slow = { ...app('slow', second), metadata: { ...app('slow', second).metadata, deletionTimestamp: '2026-12-01T00:00:00Z' } };
+    pool.after(0);
     pool.after(10);
-    pool.pods = [app('api', first)];
+    land(pool, app('web', first, pulling), slow).after(3);
+    pool.pods = [app('api', third)];
+    pool.after(0);
+    pool.after(1);
+    expect([isOrdered(pool), pool.state()]).toEqual([false, 'away 3']);
+  });
+
+  it('proves nothing by later trials in which no pod lands, until a person accepts the canary', () => {
+    const pool = vanished();
+    for (let minute = 0; minute < 10; minute += 1) {
+      pool.pods = [second, third].filter((name) => pool.node(name).spec?.unschedulable !== true).map((name) => app('api', name));
+      pool.after(1);
+    }
+    expect([pool.state(), pool.said()]).toEqual(['', expect.stringContaining('has failed each of 3 times')]);
+    pool.setAside(first, { as: 'accepted' });
+    pool.after(0);
+    expect(pool.state()).toMatch(/^away/);
+  });
+
+  it('waits for the pod of a new release that has replaced them, and is updated once that runs', () => {
+    const pool = vanished(app('next', first, pulling));
+    pool.after(0);
+    expect([pool.after(5), isOrdered(pool), pool.state()]).toEqual([2, false, 'away 2']);
+    becomes(pool, app('next', first));
     pool.after(0);
     expect([pool.after(1), isOrdered(pool)]).toEqual([4, true]);
   });
