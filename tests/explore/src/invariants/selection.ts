@@ -74,7 +74,10 @@ export const halt: Invariant = (before, step, { configuration: { failureBudget }
     return result === 'failed' && claim !== undefined && now !== undefined && now.claim === undefined;
   });
   const problems = freed.map(({ name }) => `6 halt: ${name} failed and was given back`);
-  if (failureBudget === undefined || seen === undefined || !poolFacts(next).isAuto || granted(before, next).length === 0) return problems;
+  if (failureBudget === undefined || seen === undefined || !poolFacts(next).isAuto) return problems;
+  // A stale view may show the claim of a node that is gone. To record that claim again selects nothing.
+  const isRecordedAgain = (name: string): boolean => step.kind === 'record' && nodeNamed(seen, name)?.claim !== undefined;
+  if (granted(before, next).every(isRecordedAgain)) return problems;
   const failed = nodesOf(seen).filter(({ result, claim }) => result === 'failed' && claim !== undefined).length;
   return failed > failureBudget ? [...problems, `6 halt: a node was selected although ${failed} had failed`] : problems;
 };
