@@ -9,6 +9,7 @@ import { hasSoaked, type RolloutProgress, type Track } from '../record/progress.
 import type { Verdict } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
+import { isFailing } from './failed-workloads.js';
 import { isActive, rejectionProblem, symptomOf } from './pods.js';
 import { checkedBack, heldBack, type Outcome, probesAfter, verdictAt } from './verdicts.js';
 import type { Witnesses } from './witnesses.js';
@@ -121,7 +122,7 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
   if (unchecked !== undefined) return unchecked;
   const isIll = (): boolean =>
-    witnesses.against(name, track)[0]?.stage === 'failed' ||
+    witnesses.against(name, track).some(isFailing) ||
     rejectionProblem(witnesses.judged(name, track), Date.parse(track.startedAt), context.time) !== undefined ||
     probesAfter(context, track).some((probe) => probe.state === 'failed');
   return [{ ...present, state: !isReady(found.node) || (progress.canaries.includes(name) && isIll()) ? 'unhealthy' : 'back' }];

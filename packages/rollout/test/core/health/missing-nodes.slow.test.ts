@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { Conducted, Controlled, first, fourth, gpus, notReady, planners, type Rollout as Pool, second, third } from './rollouts.js';
+import { app, crashing, land, pulling } from './workloads.js';
 
 const soak = { canary: 1, soak: '1h' };
 
@@ -194,6 +195,18 @@ it.each([
   const pool = new Conducted(soak);
   pool.update(first);
   pool.isAfterGap = isAfterGap;
+  expect(pool.removeNode(first).after(30)).toBe(started);
+});
+
+it.each([
+  ['crashes', crashing, 1],
+  ['is still being pulled', pulling, 2],
+])('a soaking canary is deleted a minute after a pod that %s has landed', (_, status, started) => {
+  const pool = new Conducted(soak);
+  pool.pods = [app('web', third)];
+  pool.update(first);
+  land(pool, app('web', first, status)).after(1);
+  pool.pods = [app('web', third)];
   expect(pool.removeNode(first).after(30)).toBe(started);
 });
 
