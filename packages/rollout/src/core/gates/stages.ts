@@ -231,7 +231,7 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter((each) => each.state === 'waiting' && isByPerson(each) === queue.isByPerson && !given.isBlocked?.(each.node))
-    .filter((each) => seen.standing.length === 0 || takesFix(seen, each))
+    .filter((each) => healthBlocker(seen) === undefined || takesFix(seen, each))
     .filter((each) => holdBlocker(each.node, given.now) === undefined && !missesWindow(given, progress, each) && !quorum(each.node))
     .map(({ node }) => node);
   if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return {};

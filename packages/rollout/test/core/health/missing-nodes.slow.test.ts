@@ -1,3 +1,4 @@
+import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { Conducted, Controlled, first, fourth, gpus, notReady, planners, type Rollout as Pool, second, third } from './rollouts.js';
 import { app, crashing, land, pulling } from './workloads.js';
@@ -208,6 +209,18 @@ it.each([
   land(pool, app('web', first, status)).after(1);
   pool.pods = [app('web', third)];
   expect(pool.removeNode(first).after(30)).toBe(started);
+});
+
+it('a lost node that registers again waits while a pod crashes on an updated node', () => {
+  const pool = new Conducted();
+  pool.pods = [app('web', third)];
+  pool.update(first);
+  land(pool, app('web', first, crashing));
+  pool.removeNode(second).after(1);
+  pool.register(second).change(second, { metadata: { labels: { [marks.candidate]: 'true' } } });
+  expect(pool.after(1)).toBe(2);
+  land(pool, app('web', first)).after(0);
+  expect([pool.after(1), pool.started.at(-1)]).toEqual([3, second]);
 });
 
 it('a pool of one node is not done if its canary was replaced unseen', () => {
