@@ -84,21 +84,39 @@ export function* nodeSteps(
 
 const missedIn = ({ lease }: World) => recordIn(lease).tracked?.filter(({ state }) => state === 'lost' || state === 'lost-later') ?? [];
 
+/** The world after a person's decision. Undefined if that is refused or changes nothing. */
+function setAside(world: World, name: string, as: 'gone' | 'accepted', { setAsideWrite }: Subject): World | undefined {
+  const pool = { name: 'pool', members: nodeObjects(world).map((node) => ({ node })) } as unknown as NodePool;
+  const write = setAsideWrite(pool, name, { as }, { now: timeOn(0), lease: leaseObject(leaseOf(world)) });
+  if (!write.ok || write.value?.verb !== 'patch') return undefined;
+  const { annotations } = (write.value.body as { readonly metadata: ObjectMeta }).metadata;
+  return touch({ ...world, lease: annotated(world.lease, annotations) ?? {} }, 'lease');
+}
+
+export function* personSteps(world: World, subject: Subject): Iterable<Step> {
+  yield* lossSteps(world, subject);
+  yield* verdictSteps(world, subject);
+}
+
 /** A person sets a node aside once the record misses it: as gone for good, or as it is if it has registered again. */
-export function* personSteps(world: World, { setAsideWrite }: Subject): Iterable<Step> {
+function* lossSteps(world: World, subject: Subject): Iterable<Step> {
   for (const { name } of missedIn(world)) {
     const index = world.nodes.findIndex((_, at) => nodeName(at) === name);
     const { stage, successes, isDue } = world.nodes[index]!;
     // An accepted node that became a candidate would look like a new target, which ends every loss.
     if (stage !== 'gone' && (stage !== 'done' || successes > 0 || isDue)) continue;
     const as = stage === 'gone' ? 'gone' : 'accepted';
-    const pool = { name: 'pool', members: nodeObjects(world).map((node) => ({ node })) } as unknown as NodePool;
-    const lease = leaseObject(leaseOf(world));
-    const write = setAsideWrite(pool, name, { as }, { now: timeOn(0), lease });
-    if (!write.ok || write.value?.verb !== 'patch') continue;
-    const { annotations } = (write.value.body as { readonly metadata: ObjectMeta }).metadata;
-    const next = { ...withNode(world, index, { loss: undefined }), lease: annotated(world.lease, annotations) ?? {} };
-    yield { words: `a person sets ${name} aside as ${as}`, next: touch(next, 'lease') };
+    const next = setAside(world, name, as, subject);
+    if (next !== undefined) yield { words: `a person sets ${name} aside as ${as}`, next: withNode(next, index, { loss: undefined }) };
+  }
+}
+
+/** A person accepts a workload only when no updated node is left on which it could run again. Its crashes then no longer count. */
+function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
+  if (world.nodes.some((node) => healthOf(node) !== null)) return;
+  for (const { name, stands } of recordIn(world.lease).failedWorkloads ?? []) {
+    const next = stands === true ? setAside(world, name, 'accepted', subject) : undefined;
+    if (next !== undefined) yield { words: `a person accepts ${name}`, next: { ...next, isAccepted: true } };
   }
 }
 

@@ -7,7 +7,7 @@ interface StoredRecord {
   readonly canaries?: readonly string[];
   readonly soakingSince?: string;
   readonly soakedAt?: string;
-  readonly failedWorkloads?: readonly { readonly wellSince?: string }[];
+  readonly failedWorkloads?: readonly { readonly name: string; readonly stands?: boolean; readonly wellSince?: string }[];
   readonly tracked?: readonly { readonly name: string; readonly state: string; readonly since?: string; readonly hasFailed?: boolean }[];
 }
 

@@ -23,7 +23,8 @@ import {
 export function createSteps(subject: Subject, configuration: ConductorConfiguration): (world: World) => readonly Step[] {
   const decide = createDecider(subject, configuration);
   return (world) => {
-    const may = (disturbance: Disturbance): boolean => world.faults > 0 && configuration.disturbances.includes(disturbance);
+    const may = (disturbance: Disturbance): boolean =>
+      world.faults > 0 && configuration.disturbances.includes(disturbance) && !(disturbance === 'pod crash' && world.isAccepted);
     return [
       ...conductorSteps(world, decide, may('gap'), configuration),
       ...nodeSteps(world, may, configuration),

@@ -102,6 +102,8 @@ export interface World {
   /** A day outlasts the soak and every timeout. It passes only while the record waits for one of them. */
   readonly day: number;
   readonly faults: number;
+  /** A person has accepted the workload of the pods, so they crash no more. */
+  readonly isAccepted?: true;
 }
 
 export const times = { open: '2026-01-01T09:50:00Z', closed: '2026-01-01T10:06:00Z', reopened: '2026-01-01T10:10:00Z' } as const;
