@@ -6,7 +6,7 @@ import { until } from '@gardener-inplace-tests/cluster/until';
 import { chart, firstChart } from '../chart/charts.js';
 import { imageName } from '../image/build.js';
 import type { Cluster } from './cluster/cluster.js';
-import { controlPlaneNodes, endpoint } from './cluster/network.js';
+import { apiServerOf, controlPlaneNodes, endpoint } from './cluster/network.js';
 
 export const namespace = 'inplace';
 
@@ -54,7 +54,9 @@ export function createStage(cluster: Cluster) {
       const path = which === 'first' ? await firstChart(cluster.orders.folder) : chart;
       const all = [`image=${imageName}`, 'imagePullPolicy=Never', 'hostNetwork=true', `apiServer=https://${endpoint}`, ...values];
       const release = ['upgrade', '--install', 'gardener-inplace', path, `--namespace=${namespace}`, '--create-namespace'];
-      return cluster.asAdmin('helm', ...release, ...all.map((value) => `--set=${value}`));
+      // Helm repeats no request, so it talks to the one API server that never reboots during an upgrade of the chart.
+      const server = `--kube-apiserver=${apiServerOf(controlPlaneNodes[0]!)}`;
+      return cluster.asAdmin('helm', ...release, server, ...all.map((value) => `--set=${value}`));
     },
 
     /** Looks every second until `stop`: which nodes are cordoned in which order, and how many pods of the workload serve. */

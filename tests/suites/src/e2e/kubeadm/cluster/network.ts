@@ -14,6 +14,7 @@ const gateway = '10.99.0.254';
 const port = 6443;
 /** The load balancer in front of the API servers. */
 export const endpoint = `${gateway}:${port}`;
+export const apiServerOf = (node: string): string => `https://${addressOf(node)}:${port}`;
 
 const ip = (line: string): Promise<string> => run('ip', line.split(' '));
 
