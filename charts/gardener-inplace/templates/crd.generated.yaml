@@ -284,7 +284,7 @@ spec:
                         type: string
                         pattern: ^\d{4}-\d\d-\d\d(.+\d{4}-\d\d-\d\d)?$
                     expectedNodeDuration:
-                      description: "Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`."
+                      description: "Time assumed for one node until one has been measured, without `loadBalancerDelay`. Changing either discards the measurements. Default: `10m`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -559,6 +559,14 @@ spec:
                     waitMinReadySeconds:
                       description: Has no effect in an InPlacePool.
                       type: boolean
+                    loadBalancerDelay:
+                      description: "How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers` until it is uncordoned. The last node that can take traffic gets no label and does not wait. `0s` sets no label. Default: `0s`."
+                      maxLength: 5000
+                      x-kubernetes-int-or-string: true
+                      pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
+                      x-kubernetes-validations:
+                        - rule: type(self) == string || self == 0
+                          message: needs a unit, as in 600s or 10m
                     drainTimeout:
                       description: "How long a drain may take. A timeout that you state also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`."
                       maxLength: 5000
@@ -622,7 +630,7 @@ spec:
                       type: integer
                   x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
-                    - rule: "size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + ((has(dyn(self).stopAfterFailures) ? 1 : 0) + (has(dyn(self).waitForPods) ? 1 : 0))))) + ((((has(dyn(self).podHoldTimeout) ? 1 : 0) + (has(dyn(self).compareWithBaseline) ? 1 : 0)) + ((has(dyn(self).recoveryTimeout) ? 1 : 0) + (has(dyn(self).mayChange) ? 1 : 0))) + (((has(dyn(self).checks) ? 1 : 0) + (has(dyn(self).hooks) ? 1 : 0)) + ((has(dyn(self).order) ? 1 : 0) + ((has(dyn(self).maxUnavailable) ? 1 : 0) + (has(dyn(self).maxUnavailablePer) ? 1 : 0)))))) + (((((has(dyn(self).failureBudget) ? 1 : 0) + (has(dyn(self).manualMaximumParallel) ? 1 : 0)) + ((has(dyn(self).vocabulary) ? 1 : 0) + (has(dyn(self).owner) ? 1 : 0))) + (((has(dyn(self).skipForeignCordons) ? 1 : 0) + (has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0)) + ((has(dyn(self).taintAfterUpdate) ? 1 : 0) + ((has(dyn(self).replaceUnhealthy) ? 1 : 0) + (has(dyn(self).waitMinReadySeconds) ? 1 : 0))))) + ((((has(dyn(self).drainTimeout) ? 1 : 0) + (has(dyn(self).onDrainTimeout) ? 1 : 0)) + ((has(dyn(self).drainPodSelector) ? 1 : 0) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0)))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))"
+                    - rule: "size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + ((has(dyn(self).stopAfterFailures) ? 1 : 0) + (has(dyn(self).waitForPods) ? 1 : 0))))) + ((((has(dyn(self).podHoldTimeout) ? 1 : 0) + (has(dyn(self).compareWithBaseline) ? 1 : 0)) + ((has(dyn(self).recoveryTimeout) ? 1 : 0) + ((has(dyn(self).mayChange) ? 1 : 0) + (has(dyn(self).checks) ? 1 : 0)))) + (((has(dyn(self).hooks) ? 1 : 0) + (has(dyn(self).order) ? 1 : 0)) + ((has(dyn(self).maxUnavailable) ? 1 : 0) + ((has(dyn(self).maxUnavailablePer) ? 1 : 0) + (has(dyn(self).failureBudget) ? 1 : 0)))))) + (((((has(dyn(self).manualMaximumParallel) ? 1 : 0) + (has(dyn(self).vocabulary) ? 1 : 0)) + ((has(dyn(self).owner) ? 1 : 0) + (has(dyn(self).skipForeignCordons) ? 1 : 0))) + (((has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0) + (has(dyn(self).taintAfterUpdate) ? 1 : 0)) + ((has(dyn(self).replaceUnhealthy) ? 1 : 0) + ((has(dyn(self).waitMinReadySeconds) ? 1 : 0) + (has(dyn(self).loadBalancerDelay) ? 1 : 0))))) + ((((has(dyn(self).drainTimeout) ? 1 : 0) + (has(dyn(self).onDrainTimeout) ? 1 : 0)) + ((has(dyn(self).drainPodSelector) ? 1 : 0) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0)))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))"
                       message: has an unknown key; `kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys
               required:
                 - nodeSelector

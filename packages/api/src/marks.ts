@@ -80,6 +80,8 @@ export const marks = {
   zone: 'topology.kubernetes.io/zone',
   /** Node label; presence counts. At most one such node is away at a time. */
   controlPlane: 'node-role.kubernetes.io/control-plane',
+  /** Node label; presence counts. Load balancers send no traffic to the node. It is ours if its value is `gardener-inplace`. */
+  excludeFromLoadBalancers: 'node.kubernetes.io/exclude-from-external-load-balancers',
   // Ours, beyond both vocabularies: node annotations unless said otherwise.
   /** Who cordoned the node: only a cordon of ours is undone by us. */
   cordonOwner: 'inplace.gardener.cloud/cordoned-by',
@@ -115,6 +117,8 @@ export const marks = {
   reboot: 'inplace.gardener.cloud/reboot',
   /** Set by a person. `true`: the node may be updated although it is one of only two etcd members, so that etcd stops meanwhile. */
   acceptEtcdOutage: 'inplace.gardener.cloud/accept-etcd-outage',
+  /** Until when the drain waits for the node to leave its load balancers, RFC 3339. */
+  drainNotBefore: 'inplace.gardener.cloud/drain-not-before',
   /** Since when a node of a pool without Machines has been waiting for its update, RFC 3339. */
   waitingSince: 'inplace.gardener.cloud/waiting-since',
   /** Names the InPlacePool whose update has left the node ill. It outlasts the pool, for one that is created again. */

@@ -1,11 +1,11 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-const drainMarks = [marks.cordonOwner, marks.drain, marks.drainRefused];
+const drainMarks = [marks.cordonOwner, marks.drain, marks.drainRefused, marks.drainNotBefore];
 
 /** The conductor's labels and annotations on a Node: the selection, its drain, the request to stage, and a canary's protection. */
 const ownMarks = {
-  labels: [marks.selected],
+  labels: [marks.selected, marks.excludeFromLoadBalancers],
   annotations: [
     marks.autoscalerScaleDownDisabled,
     marks.autoscalerPrevious,
@@ -73,6 +73,20 @@ function onlyOwnCordon(owner: string): object {
   );
 }
 
+const exclusionOf = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
+
+/** The label's value names its owner. The conductor sets it only behind its own cordon. */
+function onlyOwnExclusion(owner: string): object {
+  const isSame = `${exclusionOf('object')} == ${exclusionOf('oldObject')}`;
+  const isOwn = (object: 'object' | 'oldObject'): string => `${exclusionOf(object)}.orValue("") == "gardener-inplace"`;
+  const isSet = `!${exclusionOf('oldObject')}.hasValue() && ${isOwn('object')} && ${cordonOwnerOf('object')} == "${owner}"`;
+  const isRemoved = `${isOwn('oldObject')} && !${exclusionOf('object')}.hasValue()`;
+  return refusing(
+    `(${isSame}) || (${isSet}) || (${isRemoved})`,
+    'the conductor may exclude only the nodes that it drains from load balancers, and lift only its own exclusion',
+  );
+}
+
 /** A node that has left the pool while it was closed or cordoned may still be given back. */
 function onlyOwnPool(pool: string, owner: string): object {
   const isClosed = (object: 'object' | 'oldObject'): string => `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
@@ -81,7 +95,12 @@ function onlyOwnPool(pool: string, owner: string): object {
     fieldOf('oldObject', 'metadata.annotations'),
     `key in ${JSON.stringify(drainMarks)}`,
   );
-  const isGivenBack = [isReleased(owner), onlyDrainMarks, isUnchanged('metadata.labels'), isUnchanged('spec.taints')];
+  const onlyExclusion = unchangedExcept(
+    fieldOf('object', 'metadata.labels'),
+    fieldOf('oldObject', 'metadata.labels'),
+    `key == "${marks.excludeFromLoadBalancers}"`,
+  );
+  const isGivenBack = [isReleased(owner), onlyDrainMarks, onlyExclusion, isUnchanged('spec.taints')];
   const isOpened = [isClosed('oldObject'), `!${isClosed('object')}`, isUnchanged('metadata.labels'), isUnchanged('metadata.annotations')];
   return refusing(
     `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
@@ -108,6 +127,7 @@ export function conductorAdmission(pool: string, { name, namespace }: { name: st
       onlyOwnKeys('annotations'),
       ...onlyOwnTaint(name),
       onlyOwnCordon(name),
+      onlyOwnExclusion(name),
       ...foreignFields.map((path) => refusing(isUnchanged(path), `the conductor may not change ${path}`)),
     ],
   };

@@ -49,6 +49,8 @@ export function snapshotOf(
   const guarding = isRolling() ? valuesOf(caches.budgets.list()) : [];
   const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
   const elsewhere = [...awayElsewhere, ...(peers?.otherNodes.map(({ metadata }) => metadata.name ?? '') ?? [])];
+  // A drain asks where its pods have room, and whether another node takes traffic.
+  const needsOthers = guarding.length > 0 || nodes.some(({ metadata }) => metadata.annotations?.[marks.target] !== undefined);
   return {
     deployments,
     machineSets: [...machineSets, ...adoptable.machineSets],
@@ -61,7 +63,7 @@ export function snapshotOf(
     resourceSlices: slicesOn(caches.slices, names),
     awayElsewhere,
     ...peers,
-    ...(guarding.length > 0 && { otherNodes: caches.nodes.list().filter(({ metadata }) => !names.has(metadata.name ?? '')) }),
+    ...(needsOthers && { otherNodes: caches.nodes.list().filter(({ metadata }) => !names.has(metadata.name ?? '')) }),
     evictions,
     isMachineControllerRunning,
     leader: 'gardener-inplace-controller',

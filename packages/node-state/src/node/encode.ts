@@ -2,6 +2,7 @@ import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-
 import { inPlaceConditionFor } from './condition.js';
 import { isCordonOfMachineController } from './decode.js';
 import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';
+import { exclusionRemoval } from './load-balancers.js';
 import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
 import { type Draft, type NodePatch, patchOf } from './patch.js';
 import {
@@ -35,7 +36,7 @@ export interface EncodeContext {
 }
 
 /** Not in the table of transitions: these depend on more than the node's phase. */
-export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint' | 'ask before reboot' | 'join queue';
+export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint' | 'ask before reboot' | 'join queue' | 'rejoin load balancers';
 
 interface Context extends EncodeContext {
   /** Names the pool on its candidates. */
@@ -127,10 +128,17 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
   },
-  uncordon: (draft, found, { owner }) => {
+  uncordon: (draft, found, context, node) => {
+    const { owner } = context;
+    writers['rejoin load balancers'](draft, found, context, node);
     if (found.cordonOwner !== owner && !isCordonOfMachineController(found)) return;
     draft.unschedulable = false;
     draft.annotations[marks.cordonOwner] = null;
+  },
+  'rejoin load balancers': (draft, _, __, node) => {
+    const { labels, annotations } = exclusionRemoval(node);
+    Object.assign(draft.labels, labels);
+    Object.assign(draft.annotations, annotations);
   },
   'add ready': (draft, found, { vocabulary, now }) => {
     if (found.claim !== undefined) draft.annotations[marks.readyFor] = claimId(found.claim);

@@ -2,6 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { isReadyMarkCurrent, phaseOf } from './decode.js';
 import { conductorPrefix } from './drain-note.js';
+import { exclusionOf, ownExclusion } from './load-balancers.js';
 import { labelsOf, type NodeMarks, readMarks } from './marks.js';
 import { holdsSlot } from './phase.js';
 import { suffixedKeys } from './pool-notes.js';
@@ -26,7 +27,8 @@ export interface Finding {
     | 'CLAIM_LEFT_BEHIND'
     | 'TAKEN_UP_ELSEWHERE'
     | 'READY_LEFT_BEHIND'
-    | 'CORDON_LEFT_BEHIND';
+    | 'CORDON_LEFT_BEHIND'
+    | 'EXCLUSION_LEFT_BEHIND';
   /** What is wrong. */
   readonly detail: string;
   /** What to do about it. */
@@ -161,6 +163,14 @@ const checks: readonly Check[] = [
     finding: { code: 'CORDON_LEFT_BEHIND', detail: 'the node is not being updated but still has the cordon of an update', help: cleanUp },
     // A conductor's name may stay on a node after its cordon has gone.
     found: (state) => state.cordoned && state.cordonOwner?.startsWith(conductorPrefix) === false && phaseOf(state) === 'Idle',
+  },
+  {
+    finding: {
+      code: 'EXCLUSION_LEFT_BEHIND',
+      detail: 'the node is not cordoned, but an update still keeps it out of its load balancers',
+      help: `if this lasts, remove the label ${marks.excludeFromLoadBalancers}`,
+    },
+    found: ({ cordoned }, node) => !cordoned && exclusionOf(node) === ownExclusion,
   },
 ];
 

@@ -3,6 +3,7 @@ import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from
 import { hasDrainLimit, isFailing } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
 import { podsToDrain } from '../drain/pods.js';
+import { endOfDelay } from '../node/load-balancers.js';
 import { isUpdatedByGardenlet } from '../node/other-programs.js';
 import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
@@ -106,13 +107,14 @@ const pollMilliseconds = 15_000;
  *
  * @param isBusy whether a deadline may be running
  */
-export function requeueDelay({ pods = [], evictions }: ClusterFacts, isBusy: boolean, now: string): number | undefined {
+export function requeueDelay({ nodes, pods = [], evictions }: ClusterFacts, isBusy: boolean, now: string): number | undefined {
   const retries = pods.flatMap(({ metadata }) => {
     const wait = Date.parse(own(evictions, metadata?.uid ?? '')?.retryAt ?? '') - Date.parse(now);
     // The last plan acted on a time that has passed.
     return wait > 0 ? [wait] : [];
   });
-  const waits = [...retries, ...(isBusy ? [pollMilliseconds] : [])];
+  const delays = nodes.map((node) => (endOfDelay(node) ?? 0) - Date.parse(now)).filter((wait) => wait > 0);
+  const waits = [...retries, ...delays, ...(isBusy ? [pollMilliseconds] : [])];
   return waits.length === 0 ? undefined : Math.min(...waits);
 }
 

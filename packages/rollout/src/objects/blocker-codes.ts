@@ -143,6 +143,7 @@ export const blockerCodes = {
 
   // The drain.
   MACHINE_CONTROLLER: wait("the provider's machine controller is draining the node", 'if that stalls, check its pods'),
+  LEAVING_LOAD_BALANCERS: is(['planned'], wait('the node waits for its load balancers to drop it, before its pods are evicted')),
   DRAIN: wait('pods are being evicted'),
   PODS_LEAVING: wait('pods are terminating, or have yet to leave', 'if this lasts, check the pod'),
   VOLUMES: wait('volumes are still attached or in use', 'if this lasts, check the CSI driver'),

@@ -78,7 +78,7 @@ export const scheduleKeys = {
   },
   expectedNodeDuration: {
     value: duration,
-    help: 'Time assumed for one node until one has been measured. Changing it discards the measurements.',
+    help: 'Time assumed for one node until one has been measured, without `loadBalancerDelay`. Changing either discards the measurements.',
     default: '10m',
     ignoredBy: personChooses,
   },
@@ -236,6 +236,12 @@ export const policyKeys = {
     default: false,
     isResolved: true,
     ignoredBy: noMachines,
+  },
+  loadBalancerDelay: {
+    value: duration,
+    help: 'How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers` until it is uncordoned. The last node that can take traffic gets no label and does not wait. `0s` sets no label.',
+    default: '0s',
+    agentLevel: 2,
   },
   drainTimeout: {
     value: duration,

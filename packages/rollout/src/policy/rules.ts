@@ -12,7 +12,9 @@ export interface Rules {
   readonly soak: number;
   readonly pause: number;
   readonly podHold: number;
+  /** The time of one node, with `loadBalancerDelay`. */
   readonly expected: number;
+  readonly loadBalancerDelay: number;
   /** Whether nodes start only when no other is being updated. */
   readonly hasWaves: boolean;
   readonly isCompared: boolean;
@@ -28,7 +30,7 @@ export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, pod
 /** A kubelet renews its Lease for half a minute after its container runtime has died, and only then reports that. */
 const shortestSoak = minute;
 
-const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer'] as readonly KeyName[];
+const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer', 'loadBalancerDelay'] as readonly KeyName[];
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
 export function rulesOf(written: PoolPolicy): Rules {
@@ -38,13 +40,15 @@ export function rulesOf(written: PoolPolicy): Rules {
   const policy = canonicalPolicy(written) as CanonicalPolicy;
   const soak = policy.soak === undefined && policy.canary ? shortestSoak : Math.ceil(millisecondsOf(policy, 'soak'));
   const pause = Math.ceil(millisecondsOf(policy, 'pauseBetweenWaves'));
+  const loadBalancerDelay = Math.ceil(millisecondsOf(policy, 'loadBalancerDelay'));
   return {
     policy,
     canary: policy.canary ?? (soak > 0 ? 1 : 0),
     soak,
     pause,
     podHold: Math.ceil(millisecondsOf(policy, 'podHoldTimeout')),
-    expected: Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')),
+    expected: Math.ceil(millisecondsOf(policy, 'expectedNodeDuration')) + loadBalancerDelay,
+    loadBalancerDelay,
     hasWaves: pause > 0 || settingOf(policy, 'waitForPods'),
     isCompared: settingOf(policy, 'compareWithBaseline'),
     recovery: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),

@@ -21,8 +21,8 @@ export interface RolloutSchedule {
    */
   readonly excludedDays?: readonly string[];
   /**
-   * Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`. No effect for selection
-   * by hand.
+   * Time assumed for one node until one has been measured, without `loadBalancerDelay`. Changing either discards the measurements.
+   * Default: `10m`. No effect for selection by hand.
    */
   readonly expectedNodeDuration?: string;
   /**
@@ -133,6 +133,12 @@ export interface PoolPolicy extends RolloutSchedule {
    * sets 500 s, which is meant for new machines. Default: `false`. No effect for the conductor or plain nodes.
    */
   readonly waitMinReadySeconds?: boolean;
+  /**
+   * How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label
+   * `node.kubernetes.io/exclude-from-external-load-balancers` until it is uncordoned. The last node that can take traffic gets no label
+   * and does not wait. `0s` sets no label. Default: `0s`.
+   */
+  readonly loadBalancerDelay?: string;
   /**
    * How long a drain may go on without progress, or after its window has closed, for nodes whose machine states no timeout. Without
    * `onDrainTimeout`, a stated timeout counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`.

@@ -63,6 +63,17 @@ export const starts: readonly Story[] = [
     ],
   },
   {
+    title: 'a node leaves its load balancers before its update',
+    policy: { loadBalancerDelay: '2m' },
+    size: 2,
+    notFor: 'loadBalancers',
+    steps: [
+      [nothing, '1 → rolling: 1 LEAVING_LOAD_BALANCERS'],
+      [minutesPass(2), '2 → rolling: 2 LEAVING_LOAD_BALANCERS'],
+      [minutesPass(2), '→ done'],
+    ],
+  },
+  {
     title: 'no more nodes are away than the limit allows',
     policy: { maxUnavailable: 2, manualMaximumParallel: 3 },
     size: 4,

@@ -7,8 +7,8 @@ export interface RolloutAssumptions {
   /** Start, RFC 3339. */
   readonly now: string;
   /**
-   * Minutes from the start of a node's drain until it is back. Default: the median of the nodes measured so far, or else the policy's
-   * `expectedNodeDuration`, which defaults to 10 minutes.
+   * Minutes from a node's first eviction until it is back. The policy's `loadBalancerDelay` is added. Default: the median of the nodes
+   * measured so far, or else the policy's `expectedNodeDuration`, which defaults to 10 minutes.
    */
   readonly minutesPerNode?: number;
   /** Maximum number of steps of the simulated clock. Default: 10,000 plus four for each node. */
@@ -33,8 +33,11 @@ export function assume(
   const { minutesPerNode, maximumRounds = 10_000 + 4 * known.size } = assumptions;
   if (minutesPerNode !== undefined && !(minutesPerNode >= 0 && minutesPerNode < 1e9))
     throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
-  const median = known.durations.toSorted((a, b) => a - b)[Math.floor(known.durations.length / 2)];
-  const perNode = Math.round(minutesPerNode === undefined ? (median ?? known.rules.expected) : minutesPerNode * minute);
+  const { expected, loadBalancerDelay } = known.rules;
+  // A shorter update cannot have waited for its load balancers.
+  const measured = known.durations.map((duration) => (duration < loadBalancerDelay ? duration + loadBalancerDelay : duration));
+  const median = measured.toSorted((a, b) => a - b)[Math.floor(measured.length / 2)];
+  const perNode = Math.round(minutesPerNode === undefined ? (median ?? expected) : minutesPerNode * minute + loadBalancerDelay);
   return { begun, perNode, maximumRounds, horizon: begun + 36_500 * day };
 }
 

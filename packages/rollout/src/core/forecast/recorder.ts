@@ -91,7 +91,8 @@ export class ForecastRecorder {
     const update = this.updates.get(name);
     if (update === undefined) return { ...facts, outcome: 'done' };
     const [from, to] = update.span;
-    const drained = from + Math.round(this.assumed.perNode * drainShare);
+    const { loadBalancerDelay } = this.rules;
+    const drained = from + loadBalancerDelay + Math.round((this.assumed.perNode - loadBalancerDelay) * drainShare);
     const phases = [
       { phase: 'Draining', ...interval([from, drained]) },
       { phase: 'Updating', ...interval([drained, to]) },

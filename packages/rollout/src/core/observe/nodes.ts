@@ -3,6 +3,7 @@ import { holdsSlot, type NodeState } from '@gardener-inplace/node-state';
 import { isRunOver } from '@gardener-inplace/node-state/internal';
 import { conductedSince } from '../../node/other-programs.js';
 import { lastUpdateTimes } from '../../node/history.js';
+import { endOfDelay } from '../../node/load-balancers.js';
 import { isHealthyNode, startingTaint } from '../../node/taints.js';
 import { isReady } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
@@ -36,6 +37,13 @@ export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts)
 /** When our drain of the node began. */
 export const drainStartOf = ({ selection, node, marks: found }: NodeFacts): string | undefined =>
   selection === 'handed-over' ? conductedSince(node) : found.claim?.since;
+
+/** When the first pod may be evicted, in milliseconds. The timeouts of a drain count from there. NaN if we do not drain the node. */
+export function evictionStartOf(each: NodeFacts, time: number): number {
+  const begun = Date.parse(drainStartOf(each) ?? '');
+  // A node that is down does not wait.
+  return Math.max(begun, Math.min(endOfDelay(each.node) ?? begun, time));
+}
 
 /** A node is back a little after its agent reports success. This bound keeps a controller's downtime out of the measured time. */
 const returnAllowance = 5 * minute;

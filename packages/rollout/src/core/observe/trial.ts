@@ -13,7 +13,7 @@ import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 import type { Health } from './illness.js';
-import { drainStartOf } from './nodes.js';
+import { drainStartOf, evictionStartOf } from './nodes.js';
 import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
 import type { Tracking } from './tracks.js';
 import { belongsToNode, type Finding, witnessKey } from './witnesses.js';
@@ -126,7 +126,7 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   if (each.state !== 'done') {
     if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
     const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
-    const isTooSlow = givesBack === true && time >= Date.parse(drainStartOf(each) ?? '') + longestTrial;
+    const isTooSlow = givesBack === true && time >= evictionStartOf(each, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
     const isCalm = objections(progress, health).length === 0 && !(awaitsFirstPod && hasPodIn('Pending', context, health));
     const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;

@@ -9,6 +9,7 @@ import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '.
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
+import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
 import { awaitedTrial } from '../steps/call-off.js';
@@ -61,7 +62,8 @@ export const waitReason = (blocker: Blocker): Blocker =>
 export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
   const drain = drainOf(rollout, each);
   if (drain === undefined) return blocked('SLOT', 'its slot is recorded next');
-  const { plan, deadline } = drain;
+  const { plan, deadline, loadBalancers } = drain;
+  if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
   if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
   if (plan.isUnreachable)
     return blocked('NODE_UNREACHABLE', 'the node is unreachable, and its pods may still be running', {
@@ -73,6 +75,11 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
   if (plan.isDrained) return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
+}
+
+function loadBalancerReason({ policy }: RolloutContext, until: string | undefined): Blocker {
+  if (until === undefined) return blocked('DRAIN', 'it leaves its load balancers next');
+  return blocked('LEAVING_LOAD_BALANCERS', `leaving its load balancers until ${timeText(until, policy.timeZone)}`, { until });
 }
 
 function podsReason(rollout: RolloutContext, each: RolloutNode, { plan, stuck, refusal }: Drain): Blocker {

@@ -3,6 +3,7 @@ import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-st
 import { podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
+import { endOfDelay } from '../../node/load-balancers.js';
 import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
@@ -85,9 +86,12 @@ export function waitOf(rollout: RolloutContext, input: StatusInput, open: readon
     return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || starts?.progress?.restartedBy === undefined);
   };
   const away = open.filter(({ state }) => state !== 'waiting');
-  // The reason of a drain is costly, and planned only if a pause keeps its next target back.
-  const isDraining = ({ phase, member }: Line): boolean =>
-    phase === 'Draining' && (member?.target !== undefined || member?.selection === 'handed-over');
+  // The reason of a drain is costly, and planned only if a pause keeps its next target back or the node leaves its load balancers.
+  function isDraining({ phase, member }: Line): boolean {
+    if (phase !== 'Draining' || member === undefined) return false;
+    const isDelayed = (endOfDelay(member.node) ?? 0) > Date.parse(rollout.now);
+    return !isDelayed && (member.target !== undefined || member.selection === 'handed-over');
+  }
   const stalled =
     away.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
     open.find((line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line));

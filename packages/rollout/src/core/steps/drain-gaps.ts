@@ -32,7 +32,8 @@ export interface Asking {
 
 /** What the timeout of a drain depends on. */
 interface DrainSoFar {
-  readonly since: string;
+  /** When the first pod could be evicted, in milliseconds. */
+  readonly begun: number;
   readonly note: DrainNote;
   readonly remaining: readonly Pod[];
   /** Milliseconds. */
@@ -40,16 +41,16 @@ interface DrainSoFar {
 }
 
 export function askingOf({ cluster, policy, now }: RolloutContext, each: RolloutNode, drain: DrainSoFar): Asking {
-  const { since, note, remaining, timeout } = drain;
+  const { begun, note, remaining, timeout } = drain;
   const mayEndByForce = hasDrainLimit(policy, each.settings) || Boolean(overriddenBudgets(policy));
   if (!mayEndByForce) return { isHeard: true, isInGap: false, skipGaps: (moment) => moment };
 
   const answers = remaining
     .flatMap((pod) => (whyLeaving(pod) === undefined ? (own(cluster.evictions, pod.metadata?.uid ?? '') ?? []) : []))
-    .filter(({ retryAt }) => Date.parse(retryAt) >= Date.parse(since));
+    .filter(({ retryAt }) => Date.parse(retryAt) >= begun);
   const isHeard = answers.every(isDecision);
   const time = Date.parse(now);
-  const askedAt = Date.parse(note.askedAt ?? since);
+  const askedAt = note.askedAt === undefined ? begun : Math.max(begun, Date.parse(note.askedAt));
   // A note is due after half of this, so a change of leader or a slow plan leaves no gap.
   const tolerance = Math.min(Math.max(timeout / 2, minute), 2 * minute);
   // The evictions that went with the last note count as one attempt, so even a program that keeps restarting reaches the timeout.

@@ -10,6 +10,7 @@ import { minute, timeoutOf } from '../../objects/time.js';
 import { closedSince } from '../../policy/windows.js';
 import type { StuckPod } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
+import { evictionStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { askingOf } from './drain-gaps.js';
 import { patienceWith } from './drain-patience.js';
@@ -21,15 +22,15 @@ export const refusedMilliseconds = minute;
 export function clockOf(rollout: RolloutContext, each: RolloutNode, since: string, remaining: readonly Pod[]) {
   const { cluster, policy, rules, now } = rollout;
   const time = Date.parse(now);
-  const begun = Date.parse(since);
+  const begun = evictionStartOf(each, time);
   const note = drainNoteOf(each.node, since);
   const timeout = timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds);
-  const asking = askingOf(rollout, each, { since, note, remaining, timeout });
+  const asking = askingOf(rollout, each, { begun, note, remaining, timeout });
   // Even the shortest timeout leaves time for one eviction.
   const patience = Math.max(timeout, evictionIntervalMilliseconds);
   const closedAt = closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, begun) ?? Infinity;
   const windowEnd = closedAt + patience;
-  const notedAt = Math.min(time, Date.parse(note.at ?? since));
+  const notedAt = Math.min(time, Math.max(begun, Date.parse(note.at ?? since)));
   const forcedAfter = (progress: number): number => asking.skipGaps(Math.min(progress, closedAt)) + patience;
   // What leaves by force is no progress.
   const isForced = policy.onDrainTimeout === 'force' && asking.isHeard && time > forcedAfter(notedAt);

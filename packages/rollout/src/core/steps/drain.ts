@@ -16,6 +16,7 @@ import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { clockOf, isTelling, noteWrites, refusalAmong, refusedMilliseconds, stuckPodOf } from './drain-progress.js';
+import { type LoadBalancerWait, loadBalancerWait } from './load-balancers.js';
 
 /** The longest wait for volumes after a drain's deadline. A node that is down may never report that they are gone. */
 const detachMilliseconds = 2 * minute;
@@ -39,12 +40,22 @@ export interface Drain {
   readonly after: readonly Write[];
   /** Set with the plan's `givenUp`. */
   readonly setback?: ReturnType<typeof newSetback>;
+  /** Set while the node leaves its load balancers. Its writes are in `before`. */
+  readonly loadBalancers?: LoadBalancerWait;
 }
 
 /** What to do next about the pods of a node. Undefined if we do not drain it. */
 export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | undefined {
   const since = drainStartOf(each);
   if (since === undefined) return undefined;
+  const loadBalancers = loadBalancerWait(rollout, each, since);
+  if (loadBalancers === undefined) return drainOfPods(rollout, each, since);
+  const limits = drainLimits(undefined, rollout.policy.drainTimeoutMilliseconds);
+  const plan = { isDrained: false, force: undefined, limits, evict: [], end: [], remove: [], waiting: [], volumes: [] };
+  return { plan, stuck: [], refusal: undefined, isGuarded: true, deadline: Infinity, before: loadBalancers.writes, after: [], loadBalancers };
+}
+
+function drainOfPods(rollout: RolloutContext, each: RolloutNode, since: string): Drain {
   const { cluster, policy, now, isMeltdown, disruptions } = rollout;
   const { name, node, settings } = each;
   const all = rollout.podsOn(name);

@@ -1,5 +1,6 @@
 import type { Effect } from '@gardener-inplace/node-state';
-import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere, type TaintEffect } from '@gardener-inplace/node-state/internal';
+import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { isByPerson, type RolloutNode } from '../node.js';
@@ -13,7 +14,7 @@ export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
     return effects.length === 0 ? undefined : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
   });
 
-type Repair = readonly [why: string, effects: readonly Effect[]];
+type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]];
 
 function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined {
   const { marks: found, phase, isUpdated } = each;
@@ -35,6 +36,9 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   const isGivenUp = (phase === 'Idle' || phase === 'Candidate') && found.claim === undefined && !hasSlot(rollout, each);
   if (isGivenUp && found.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
+  }
+  if (found.claim === undefined && isExclusionLeftOver(each.node)) {
+    return ['the node is back in service, but was still excluded from its load balancers', ['rejoin load balancers']];
   }
   if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {
     return ['the node was uncordoned, so it must be drained again', ['start over', 'cordon']];

@@ -57,7 +57,8 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   if (isDrainedElsewhere(rollout, each)) return undefined;
   if (rollout.driver.appliedConfiguration?.(each) === 'wanted') return finishAtOnce(rollout, each);
   if (!found.cordoned) return undefined;
-  const { plan, before, after } = drainOf(rollout, each)!;
+  const { plan, before, after, loadBalancers } = drainOf(rollout, each)!;
+  if (loadBalancers !== undefined) return decide('drain', `Node/${name}`, 'the node leaves its load balancers before its pods go', before);
   if (!plan.isDrained) {
     const { why, writes } = drainWrites(plan, rollout.now);
     return decide('drain', `Node/${name}`, why, [...before, ...writes, ...after]);

@@ -6,7 +6,7 @@ import { nameOf } from '../../objects/helpers.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { formatProgress, parseProgress } from '../../core/record/progress.js';
 import type { Starts } from '../../core/outcome.js';
-import { releaseWrites } from './drain.js';
+import { rejoinWrites, releaseWrites } from './drain.js';
 import { type ObservedNode, observeNode } from './observe.js';
 import { conductorLease, readConductorRecord } from './record.js';
 import type { ConductorSnapshot, ConductorWrite } from './types.js';
@@ -40,7 +40,8 @@ export function closingWrites(view: ConductorView, pool: string, { progress, sta
 
 /**
  * The writes with which a conductor that stops takes back its unused marks: it gives back the nodes that it has not handed over, opens
- * those that it has closed to new pods, gives up their turns, and withdraws its requests to stage. Nothing else would before its next run.
+ * those that it has closed to new pods, gives up their turns, withdraws its requests to stage, and returns nodes to their load balancers.
+ * Nothing else would before its next run.
  * The writes are independent of each other. If one is refused, read again and ask again.
  *
  * @throws TypeError if a field of the snapshot is missing
@@ -55,7 +56,7 @@ export function withdrawalWrites(snapshot: Pick<ConductorSnapshot, 'pool' | 'lea
     const seen = observeNode(node);
     const unasked =
       stagingOf(node).request?.owner === owner ? [nodeWrite('stage', seen, { annotations: { [marks.stagingRequest]: null } })] : [];
-    const all = [...releaseWrites(seen, owner), ...taintWrites('open', pool, [node]), ...unasked];
+    const all = [...releaseWrites(seen, owner), ...rejoinWrites(seen, owner), ...taintWrites('open', pool, [node]), ...unasked];
     return all[0] === undefined ? [] : { ...all[0], body: all.map(({ body }) => body).reduce(joinPatches) };
   });
   const stored = readConductorRecord(lease);

@@ -1,8 +1,9 @@
 // The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes last: slot, cordon, evictions, label.
 import { marks } from '@gardener-inplace/api';
-import { type DrainNote, drainNoteOf } from '@gardener-inplace/node-state/internal';
+import { type DrainNote, drainNoteOf, exclusionRemoval, hasExclusionMarks } from '@gardener-inplace/node-state/internal';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
+import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
@@ -26,19 +27,31 @@ export const cordonWrite = (seen: ObservedNode, owner: string, since: string): C
 
 const unmarked = { [marks.cordonOwner]: null, [marks.drain]: null };
 
+/** Removes our exclusion from load balancers, and changes these annotations. */
+function rejoining({ node }: ObservedNode, changes: Readonly<Record<string, string | null>> = {}): object {
+  const removal = exclusionRemoval(node);
+  return { ...removal, annotations: { ...removal.annotations, ...changes } };
+}
+
+/** machine-controller-manager does not know the exclusion. So a conductor that stops ends it, or the node would come back without traffic. */
+export function rejoinWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
+  const isDue = seen.marks.cordonOwner === owner ? hasExclusionMarks(seen.node) : isExclusionLeftOver(seen.node);
+  return isDue ? [nodeWrite('note', seen, rejoining(seen))] : [];
+}
+
 /** Takes back the conductor's cordon and its marks, unless the node has been handed over and its update is still running. */
 export function releaseWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
   const { node, step, isCandidate, marks: found } = seen;
   if (step !== undefined && conductedSince(node) === undefined) return [];
-  if (found.cordonOwner !== owner) return [];
+  if (found.cordonOwner !== owner) return rejoinWrites(seen, owner);
   const { since = '', handedOver } = drainNoteOf(node);
   // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's. Our earlier controllers do not.
   const wasUncordoned = handedOver
     ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate
     : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
   const isOurs = found.cordoned && !wasUncordoned;
-  const annotations = isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null };
-  return [isOurs ? nodeWrite('give-back', seen, { annotations }, { unschedulable: null }) : nodeWrite('note', seen, { annotations })];
+  const metadata = rejoining(seen, isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null });
+  return [isOurs ? nodeWrite('give-back', seen, metadata, { unschedulable: null }) : nodeWrite('note', seen, metadata)];
 }
 
 /** The next writes for a node of the pool that does not start with this plan. */
@@ -66,7 +79,7 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
       [marks.drainRefused]: `${now} ${message}`,
       ...(obstacle && { [marks.drain]: JSON.stringify({ obstacle }) }),
     };
-    return [nodeWrite('give-back', each, { annotations }, { unschedulable: null })];
+    return [nodeWrite('give-back', each, rejoining(each, annotations), { unschedulable: null })];
   }
   const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.

@@ -3,6 +3,7 @@ import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { decodeNode, isAtWork, poolAnnotation, poolNamedIn, readableNode, suffixedKeys } from '@gardener-inplace/node-state/internal';
 import { isHalfUpdated } from '../../node/history.js';
+import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { nameOf } from '../../objects/helpers.js';
 import { resolvePolicy } from '../../policy/policy.js';
@@ -42,6 +43,8 @@ export function planOrphanedNodes(
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
+    if (isTaken && isExclusionLeftOver(node))
+      return decide('repair', `Node/${nameOf(node)}`, why, markNode(rollout, { node, marks: found }, ['rejoin load balancers']));
     // No pool is left to agree to its reboot.
     const isAsking = isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
     if (isTaken && isAtWork({ phase, marks: found }) && !isAsking) return undefined;

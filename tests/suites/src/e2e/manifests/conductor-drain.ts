@@ -13,6 +13,8 @@ const node = (labels: Readonly<Record<string, string>>, unschedulable = false, o
   spec: { unschedulable },
 });
 
+const exclusion = <Value extends string | null>(value: Value) => ({ [marks.excludeFromLoadBalancers]: value });
+
 const nodes = {
   candidate: node(candidate),
   updated: node(member),
@@ -22,6 +24,9 @@ const nodes = {
   'own-cordon-left': node({}, true, own),
   'own-name-updated': node(member, false, own),
   'own-name-left': node({}, false, own),
+  'own-exclusion': node({ ...candidate, ...exclusion('gardener-inplace') }, true, own),
+  'own-exclusion-left': node(exclusion('gardener-inplace'), true, own),
+  'persons-exclusion': node({ ...candidate, ...exclusion('') }, true, own),
   'persons-cordon': node(candidate, true),
   'persons-cordon-left': node({}, true),
   'others-cordon': node(candidate, true, other),
@@ -39,6 +44,10 @@ const cordon = patch(true, own, { [marks.drain]: '{}' });
 const giveBack = patch(null, null, { [marks.drain]: null });
 const unmark = patch(undefined, null, { [marks.drain]: null });
 const [allowed, byCordon, byPool] = ['allowed', 'cordon only candidates, and lift only its own', 'only nodes of pool gpu'];
+
+const byExclusion = 'lift only its own exclusion';
+const exclude = patch(undefined, undefined, { [marks.drainNotBefore]: '2026-11-30T12:00:00Z' }, exclusion('gardener-inplace'));
+const rejoin = patch(null, null, { [marks.drain]: null, [marks.drainNotBefore]: null }, exclusion(null));
 
 /** Node, patch, and words of the answer. */
 const cases: readonly (readonly [keyof typeof nodes, object, string])[] = [
@@ -65,6 +74,13 @@ const cases: readonly (readonly [keyof typeof nodes, object, string])[] = [
   ['own-name-updated', patch(true, null), byCordon],
   ['own-name-left', unmark, allowed],
   ['own-name-left', patch(true, null), byPool],
+  ['own-cordon', exclude, allowed],
+  ['own-cordon', patch(undefined, undefined, {}, exclusion('true')), byExclusion],
+  ['candidate', exclude, byExclusion],
+  ['own-exclusion', rejoin, allowed],
+  ['own-exclusion-left', rejoin, allowed],
+  ['persons-exclusion', exclude, byExclusion],
+  ['persons-exclusion', rejoin, byExclusion],
   ['persons-cordon', cordon, byCordon],
   ['persons-cordon', giveBack, byCordon],
   ['persons-cordon', patch(false, own), byCordon],
