@@ -1,7 +1,14 @@
 #!/usr/bin/env node
 import { createRequire } from 'node:module';
 import { unreplacedVariables } from '@gardener-inplace/api/helpers';
-import { createKubeClient, createLeaderElector, createServerClock, type ProgramContext, runProgram } from '@gardener-inplace/kube-runtime';
+import {
+  createKubeClient,
+  createLeaderElector,
+  createServerClock,
+  type Leadership,
+  type ProgramContext,
+  runProgram,
+} from '@gardener-inplace/kube-runtime';
 import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
 import { type ControllerConfig, readControllerConfig } from './config.js';
@@ -44,10 +51,17 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
       lost,
     );
   };
+  const election = { lease: `${namespace}/${leaseName}`, identity: elector?.identity };
+  async function lead({ signal: until, lost }: Leadership): Promise<void> {
+    log.info(election, 'Became the leader');
+    await work(until, lost);
+    if (!lost.aborted) log.info(election, 'Giving up the lead, because the process stops');
+  }
   try {
-    const end = await (elector?.run((leadership) => work(leadership.signal, leadership.lost), signal) ?? work(signal));
+    if (elector !== undefined) log.info(election, 'Waiting to become the leader');
+    const end = await (elector?.run(lead, signal) ?? work(signal));
     if (end !== 'lost') return 0;
-    log.error({}, 'The lease was lost');
+    log.error({ ...election, leader: elector?.leader() }, 'The lease was lost');
   } catch (err) {
     log.fatal({ err }, err instanceof RivalControllerError ? 'Another controller works on the same machines' : 'Controller failed');
   }

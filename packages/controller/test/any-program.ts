@@ -57,7 +57,9 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
     error: undefined as unknown,
     /** How many watches `start` must not wait for. */
     refusedWatches: 0,
-    /** The warnings in the log or of `onWarning`. */
+    /** The log of a program that has one, from level info on. */
+    lines: [] as Readonly<Record<string, unknown>>[],
+    /** The warnings of `onWarning`, and those in the log that are not Events. */
     warnings: [] as string[],
     clock,
     annotate: (name: string, annotations: object) =>
@@ -88,7 +90,14 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       metrics = createMetrics({ program: 'test', version: '1', withProcess: false });
       const recorder = { record: (event: Occurrence) => void pool.events.push(event), flush: async () => {}, stop: async () => {} };
       const onWarning = (text: string): void => void pool.warnings.push(text);
-      const log = { ...silentLogger, warn: (fields: unknown) => onWarning(JSON.stringify(fields)) };
+      const log = {
+        ...silentLogger,
+        info: (fields: object) => void pool.lines.push({ level: 'info', ...fields }),
+        warn(fields: object) {
+          pool.lines.push({ level: 'warn', ...fields });
+          if (!('reason' in fields)) onWarning(JSON.stringify(fields));
+        },
+      };
       const shared = { clock, recorder, metrics, policy, onWarning };
       const lease = { namespace: 'kube-system', name: 'pool' };
       const running = {

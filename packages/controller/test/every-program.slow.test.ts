@@ -150,6 +150,34 @@ describe.each(programs)('%s', (program) => {
   );
 });
 
+describe.each(['runPoolController', 'runInPlacePools'] as const)('the log of %s', (program) => {
+  const logged = () => pool.lines.filter((line) => 'reason' in line).map(({ level, reason, why }) => [level, reason, why]);
+  const recorded = () => pool.events.map(({ type, reason, note }) => [type === 'Warning' ? 'warn' : 'info', reason, note]);
+
+  it('has every Event, and no warning in a rollout that goes well', async () => {
+    pool = await startAnyPool(program);
+    await pool.start();
+    await pool.until(happened('RolloutCompleted'));
+    expect(logged()).toEqual(recorded());
+    expect(pool.lines.filter(({ level }) => level === 'warn')).toEqual([]);
+    expect(JSON.stringify(pool.lines).includes('template')).toBe(program === 'runPoolController');
+  });
+
+  it('warns of a failure with the node, the cause and the command, and without the output', async () => {
+    pool = await startAnyPool(program, { canary: 1 });
+    pool.outcomes = { a: 'fails' };
+    await pool.start();
+    await pool.until(happened('RolloutStopped'));
+    const about = { level: 'warn', node: 'a', help: 'kubectl inplace explain a' };
+    expect(logged()).toEqual(recorded());
+    expect(pool.lines.filter(({ level }) => level === 'warn')).toMatchObject([
+      { ...about, reason: 'UpdateFailed', why: expect.stringContaining('the disk is full') },
+      { ...about, reason: 'RolloutStopped' },
+    ]);
+    expect(JSON.stringify(pool.lines)).not.toContain('token=');
+  });
+});
+
 it('stops a pool while the function of runPoolController returns a misspelt policy, and accepts a key unlike ours', async () => {
   let policy: object = { windows: '22:00-04:00' };
   pool = await startAnyPool('runPoolController');

@@ -1,6 +1,6 @@
-// The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events may be lost; `explain`
-// does not depend on them.
-import type { EventRecorder, KubeObject } from '@gardener-inplace/kube-runtime';
+// The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events expire and may be lost,
+// so each is also logged, and `explain` does not depend on them.
+import type { EventRecorder, KubeObject, Logger } from '@gardener-inplace/kube-runtime';
 import type { Blocker, Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { PoolView, Step } from './driver.js';
@@ -12,7 +12,7 @@ interface Reported {
   readonly cause: string | undefined;
 }
 
-type Occasion = DecisionKind | 'started' | 'failed' | 'unwritable' | 'undelivered' | 'stopped' | 'completed';
+type Occasion = DecisionKind | keyof typeof headlines;
 
 /** Changes of sizes, records and status would only be noise. */
 const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; readonly action: string; readonly type?: 'Warning' }>>> = {
@@ -35,8 +35,26 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
   completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };
 
+/** The messages in the log, for the Events that no decision stands for. */
+const headlines = {
+  started: 'Rollout started',
+  release: 'Node is back in service',
+  failed: 'Update of node failed',
+  unwritable: 'Node refuses writes',
+  undelivered: 'Notification given up',
+  stopped: 'Rollout needs a person',
+  completed: 'Rollout completed',
+} as const;
+
 /** A command may print a token, and Events are read and exported more widely than Nodes. Both modes of the agent quote it like this. */
-const withoutOutput = (note: string): string => note.replace(/, output: .*/s, '; "kubectl inplace explain" shows its output');
+const withoutOutput = (note: string, node: string | undefined): string =>
+  note.replace(/, output: .*/s, () => `; "${commandFor(node)}" shows its output`);
+
+/** The command that says more, and what to do. */
+const commandFor = (node: string | undefined): string => `kubectl inplace ${node === undefined ? 'status' : `explain ${node}`}`;
+
+/** Decisions that are logged at level debug. */
+const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
 
 /** A rollout ends without its held nodes, but not with a pause or while a person selects the nodes. */
 export const isOver = ({ state, blocker }: PoolStatus): boolean =>
@@ -63,29 +81,71 @@ export const reasonOf = ({ code }: Blocker): string =>
 
 export type PoolEvents = ReturnType<typeof createPoolEvents>;
 
-/** The Events of one pool. Its state is safe to lose. */
-export function createPoolEvents(pool: string, recorder: EventRecorder, { nodes }: Pick<ClusterCaches, 'nodes'>) {
+interface Outlets {
+  readonly log: Logger;
+  readonly recorder: EventRecorder | undefined;
+}
+
+interface Occurrence {
+  readonly regarding: KubeObject | undefined;
+  readonly note: string;
+  /** Default: that of the occasion. */
+  readonly action?: string;
+  /** The node that it is about. Default: `regarding`, if that is a node. */
+  readonly node?: string | undefined;
+}
+
+/** The Events and the log of one pool. Its state is safe to lose. */
+export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nodes }: Pick<ClusterCaches, 'nodes'>) {
   let reported: Reported | undefined;
   let lastStatus: PoolStatus | undefined;
   let isInterrupted = false;
-  function record(occasion: Occasion, regarding: KubeObject | undefined, note: string, action?: string): void {
+
+  /** Records the Event of an occasion. Returns the level and the fields of its line in the log, or undefined if there is no Event. */
+  function send(occasion: Occasion, { regarding, action, ...occurrence }: Occurrence) {
     const wording = wordings[occasion];
-    if (wording && regarding)
-      recorder.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note: withoutOutput(note) });
+    if (wording === undefined) return undefined;
+    const { node = regarding?.kind === 'Node' ? regarding.metadata?.name : undefined } = occurrence;
+    const note = withoutOutput(occurrence.note, node);
+    if (regarding) recorder?.record({ type: 'Normal', ...wording, action: action ?? wording.action, regarding, note });
+    const fields = { pool, reason: wording.reason, ...(node !== undefined && { node }), why: note };
+    return wording.type === 'Warning'
+      ? ({ level: 'warn', fields: { ...fields, help: commandFor(node) } } as const)
+      : ({ level: 'info', fields } as const);
+  }
+
+  function record(
+    occasion: keyof typeof headlines,
+    regarding: KubeObject | undefined,
+    note: string,
+    more?: Pick<Occurrence, 'action' | 'node'>,
+  ): void {
+    const { level, fields } = send(occasion, { regarding, note, ...more })!;
+    log[level](fields, headlines[occasion]);
   }
   // Events with the same action become a series, which keeps its first note.
   const stopped = (regarding: KubeObject | undefined, blocker: Blocker): void =>
-    record('stopped', regarding, `${blocker.code}: ${blocker.detail}`, `StoppingFor${reasonOf(blocker)}`);
+    record('stopped', regarding, `${blocker.code}: ${blocker.detail}`, {
+      action: `StoppingFor${reasonOf(blocker)}`,
+      node: blocker.action?.node,
+    });
   // A node that is lost has only its name.
   const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });
 
+  function eventOf({ kind, subject, why: note, regarding }: Step): ReturnType<typeof send> {
+    if (!subject.startsWith('Node/')) return send(kind, { regarding: regarding?.(), note });
+    const node = subject.slice('Node/'.length);
+    // A canary is released a second time after its soak. Without a Machine, a move only notes the node's target.
+    const isBack = kind === 'release' && lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');
+    return isBack || kind === 'move' ? undefined : send(kind, { regarding: nodeNamed(node), note });
+  }
+
   return {
-    decided({ kind, subject, why, regarding }: Step): void {
-      if (!subject.startsWith('Node/')) return record(kind, regarding?.(), why);
-      const node = subject.slice('Node/'.length);
-      // A canary is released a second time after its soak. Without a Machine, a move only notes the node's target.
-      const isBack = kind === 'release' && lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');
-      if (!isBack && kind !== 'move') record(kind, nodeNamed(node), why);
+    /** A decision and its Event share one line. */
+    decided(step: Step): void {
+      const { kind: decision, subject, why } = step;
+      const { level = routine.has(decision) ? 'debug' : 'info', fields } = eventOf(step) ?? {};
+      log[level]({ pool, decision, subject, why, ...fields }, 'Decision carried out');
     },
 
     unwritable: (node: string, cause: string): void =>

@@ -13,6 +13,7 @@ import {
   type ReconcileContext,
   type ReconcileReport,
   runController,
+  silentLogger,
 } from '@gardener-inplace/kube-runtime';
 import { createPoolCalls, type PoolCallOptions } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
@@ -102,6 +103,7 @@ export function createLoop(options: LoopOptions): Loop {
   const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
   const evictions = createEvictionMemory(() => new Date(clock.now()));
   const poolMetrics = metrics && createPoolMetrics(metrics);
+  const isWatched = (metrics ?? recorder) !== undefined || log !== silentLogger;
   const calls = createPoolCalls({
     ...options.calling,
     target,
@@ -109,7 +111,7 @@ export function createLoop(options: LoopOptions): Loop {
     log,
     enqueue,
     describeTarget: async (pool) => running?.describeTarget?.(pool) ?? options.calling?.describeTarget?.(),
-    onUndelivered: (pool, ...failure) => recorder && createPoolEvents(pool, recorder, caches).undelivered(...failure),
+    onUndelivered: (pool, ...failure) => createPoolEvents(pool, { log, recorder }, caches).undelivered(...failure),
     count: (...answer) => poolMetrics?.countCall(...answer),
   });
 
@@ -131,7 +133,7 @@ export function createLoop(options: LoopOptions): Loop {
       }
       if (!reconcilers.has(pool)) {
         const shared = { control, target, readPod, evictions, heartbeats, enqueue, calls, clock, log, metrics: poolMetrics };
-        const own = { ownWrites: trackWrites(), events: recorder && createPoolEvents(pool, recorder, caches) };
+        const own = { ownWrites: trackWrites(), events: createPoolEvents(pool, { log, recorder }, caches), isWatched };
         reconcilers.set(pool, createReconciler(pool, driver, { ...shared, ...own, onGone: () => reconcilers.delete(pool) }));
       }
       return reconcilers.get(pool)!(context);

@@ -7,7 +7,7 @@ import {
   type ReconcileContext,
   type ReconcileResult,
 } from '@gardener-inplace/kube-runtime';
-import type { DecisionKind, Write } from '@gardener-inplace/rollout';
+import type { Write } from '@gardener-inplace/rollout';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { PoolCalls } from '../calls/pool-calls.js';
 import type { PodReader } from './cached-objects.js';
@@ -34,7 +34,9 @@ interface Surroundings extends Performer {
   readonly clock: Clock;
   readonly log: Logger;
   readonly metrics: PoolMetrics | undefined;
-  readonly events: PoolEvents | undefined;
+  readonly events: PoolEvents;
+  /** Whether a log, a recorder or metrics take the pool's status, which is costly. */
+  readonly isWatched: boolean;
   /** Drops this reconciler, with all that it remembers. */
   readonly onGone: () => void;
 }
@@ -55,9 +57,6 @@ export const refusalBackoff = (refusals: readonly Pick<Refusal, 'retryAfterSecon
     ...refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000),
   );
 
-/** Routine decisions, logged at level debug. */
-const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
-
 /** The writes up to the record, and those to each node after it. The claims of different nodes depend on the record alone. */
 function partsOf({ isRecord, kind, writes }: Step): readonly [readonly Write[], ...(readonly Write[])[]] {
   const end = isRecord || kind === 'select' ? writes.findLastIndex((write) => nodeOf(write) === undefined) + 1 : writes.length;
@@ -74,7 +73,7 @@ export function createReconciler(
   around: Surroundings,
 ): (context: ReconcileContext) => Promise<ReconcileResult> {
   const { target, calls, clock, log, metrics, events } = around;
-  const faulty = createFaultyNodes(clock, (node, cause) => events?.unwritable(node, cause));
+  const faulty = createFaultyNodes(clock, (node, cause) => events.unwritable(node, cause));
   const failingReads = createFailingReads(clock);
   /** Consecutive reconciles in which a write was refused. */
   let refusedRounds = 0;
@@ -104,7 +103,7 @@ export function createReconciler(
     if (why.needsPerson) {
       isMeasured = true;
       metrics?.setStopped(pool);
-      events?.interrupted(found.regarding, why.blocker);
+      events.interrupted(found.regarding, why.blocker);
     }
     // A write may well fail too. The failed read is the one to report.
     await apply(found.steps ?? [], [], signal, () => undefined).catch(() => undefined);
@@ -128,10 +127,8 @@ export function createReconciler(
   }
 
   function report(step: Step): void {
-    const { kind: decision, subject, why } = step;
-    log[routine.has(decision) ? 'debug' : decision === 'judge' ? 'warn' : 'info']({ pool, decision, subject, why }, 'Decision carried out');
-    metrics?.countDecision(decision);
-    events?.decided(step);
+    metrics?.countDecision(step.kind);
+    events.decided(step);
     driver.onStep?.(step, undefined);
     step.onApplied?.();
   }
@@ -180,14 +177,14 @@ export function createReconciler(
     const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];
     // Such a plan expects its write to succeed, so its status would make alerts and Events come and go.
     const isRetry = steps.some(({ writes }) => writes.some(faulty.isRetry));
-    const view = plan.view !== 'gone' && !isRetry && (metrics ?? events) ? plan.view?.() : undefined;
+    const view = plan.view !== 'gone' && !isRetry && around.isWatched ? plan.view?.() : undefined;
     if (view !== undefined) metrics?.setStatus(pool, view.status);
     isMeasured ||= view !== undefined;
     if (plan.view === 'gone' && isMeasured) metrics?.setStatus(pool, { state: 'done', needsPerson: undefined, nodes: [] });
     // Steps that are left need this reconciler's backoff.
     if (plan.view === 'gone' && steps.length === 0) around.onGone();
 
-    const { applied, refusals, isStored } = await apply(steps, skipped, signal, () => view && events?.planned(view, steps));
+    const { applied, refusals, isStored } = await apply(steps, skipped, signal, () => view && events.planned(view, steps));
     const due = isStored ? plan.calls?.() : undefined;
     if (due !== undefined) calls.follow(pool, due, facts().answers);
     const asked = await plan.end({ applied, isRefused: refusals.length > 0 });

@@ -81,7 +81,9 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
         writes.some(({ purpose }) => purpose === 'close' || purpose === 'stage') ||
         nodes.some(
           ({ metadata, spec }) =>
-            metadata?.annotations?.[marks.stagingRequest] ?? metadata?.annotations?.[marks.drainNotBefore] ?? spec?.taints?.some((taint) => taint?.key === marks.closed),
+            metadata?.annotations?.[marks.stagingRequest] ??
+            metadata?.annotations?.[marks.drainNotBefore] ??
+            spec?.taints?.some((taint) => taint?.key === marks.closed),
         );
     },
     begin: () => void (hasBegun = true),
