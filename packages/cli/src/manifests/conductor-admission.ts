@@ -73,7 +73,8 @@ function onlyOwnCordon(owner: string): object {
   );
 }
 
-const exclusionOf = (object: 'object' | 'oldObject'): string => `${fieldOf(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
+const exclusionOf = (object: 'object' | 'oldObject'): string =>
+  `${fieldOf(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
 
 /** The label's value names its owner. The conductor sets it only behind its own cordon. */
 function onlyOwnExclusion(owner: string): object {

@@ -36,7 +36,13 @@ export interface EncodeContext {
 }
 
 /** Not in the table of transitions: these depend on more than the node's phase. */
-export type TaintEffect = 'add soft taint' | 'suspend soft taint' | 'remove soft taint' | 'ask before reboot' | 'join queue' | 'rejoin load balancers';
+export type TaintEffect =
+  | 'add soft taint'
+  | 'suspend soft taint'
+  | 'remove soft taint'
+  | 'ask before reboot'
+  | 'join queue'
+  | 'rejoin load balancers';
 
 interface Context extends EncodeContext {
   /** Names the pool on its candidates. */

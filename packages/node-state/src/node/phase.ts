@@ -10,7 +10,7 @@ export type Phase = (typeof phases)[number];
 /** A short description of each phase. */
 export const phaseMeanings: Readonly<Record<Phase, string>> = {
   Idle: 'no update is pending',
-  Candidate: 'its machine belongs to an old template; protected from the autoscaler',
+  Candidate: 'needs an update; protected from the autoscaler',
   Selected: 'selected by a user; the drain has not started yet',
   Draining: 'holds a slot, is cordoned and is being drained',
   Ready: 'drained and marked ready; the agent may start',

@@ -11,6 +11,8 @@ export interface Verdict {
   readonly isFailed: boolean;
   /** It is back and no worse than before, but has not passed its checks. */
   readonly isCheck?: boolean;
+  /** It has come back only just now, so nothing is wrong yet. */
+  readonly isStarting?: boolean;
   /** No node has this name. */
   readonly isAbsent?: boolean;
   /** From when it counts as failed, RFC 3339. */

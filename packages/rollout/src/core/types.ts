@@ -81,6 +81,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   groupOf?(node: N): NodeGroup;
   /** What is down without holding a slot or being set aside, each with its cause. */
   readonly unavailable: () => readonly string[];
+  /** What updates a node, as messages name it. Default: the node agent. */
+  readonly updater?: string | undefined;
   /** The nodes that should exist and do not, apart from those that the record misses. */
   readonly absent?: () => readonly string[];
   readonly disruptions: Disruptions;

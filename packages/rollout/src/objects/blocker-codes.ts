@@ -166,10 +166,13 @@ export const blockerCodes = {
   START: wait('the node is outdated, and becomes a candidate next'),
   SLOT: wait('the node gets its slot next, or has it and is drained next'),
   READY: wait('the node is drained, and its update starts next'),
-  AGENT: wait('the node agent has not reported a result', 'if this takes too long, check its log on the node'),
+  AGENT: wait('the update has not reported a result', 'if this takes too long, check the log of the program that updates the node'),
   FAILED: is(['urgent'], person('the update failed or timed out', retry)),
   OVERDUE: is(['urgent'], person("the node is not back by the conductor's deadline", 'check the node, then wait or retry the update')),
-  UNCONFIRMED: wait('the node reported success, but nothing confirms it', 'if this lasts, check the log of the node agent'),
+  UNCONFIRMED: wait(
+    'the node reported success, but nothing confirms it',
+    'if this lasts, check the log of the program that updates the node',
+  ),
   NODE_NOT_READY: wait('the node is updated, but not healthy', 'check its kubelet'),
   NODE_TAINTED: wait('a taint keeps pods off the node', 'check the component that set the taint'),
   MOVE: wait('the node is updated, and returns to service next'),
@@ -187,6 +190,14 @@ export const blockerCodes = {
   NODE_MISSING: wait('the machine has no node', 'if this lasts, check the status of the Machine'),
   REPLACEMENT_BLOCKED: wait('the machine is unhealthy, but is not replaced yet', 'wait, or repair the node'),
   DELETION: wait('the node, its machine or its deployment is being deleted'),
+
+  // Only as `shownAs`: the ordinary waits of a healthy rollout.
+  ASKING: wait("the node's agent is about to say whether the node is up to date"),
+  QUEUED: wait('the node starts when a node that is being updated is back'),
+  UPDATING: wait('the update is running, and its time is not up'),
+  STARTING: wait('the node is back from its update, and its kubelet, devices or pods are still starting'),
+
+  // Nothing is pending.
   DONE: none('the node is up to date'),
   IDLE: none('no in-place update is pending'),
 } as const satisfies Readonly<Record<string, BlockerCodeEntry>>;

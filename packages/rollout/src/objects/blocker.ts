@@ -7,6 +7,11 @@ export type BlockerCode = keyof typeof blockerCodes;
 export interface Blocker<Code extends string = BlockerCode | (string & {})> {
   /** Stable, and listed in `blockerCodes` unless a gate of yours returned it. Later releases may add codes. */
   readonly code: Code;
+  /**
+   * The code to show to people instead, while the wait is an ordinary part of a rollout. A node that has just come back is `NODE_WORSE`
+   * until its own pods run, and is shown as `STARTING`. Decide by `code`.
+   */
+  readonly shownAs?: BlockerCode;
   /** What is in the way, as a phrase. */
   readonly cause: string;
   /** What to do, or what happens next. It names no tool. */
@@ -44,16 +49,18 @@ export interface BlockerAction {
 /** A blocker as a gate states it. The code's entry in `blockerCodes` fills in the rest. */
 export interface Cause<Code extends string = BlockerCode> {
   readonly code: Code;
+  readonly shownAs?: BlockerCode | undefined;
   readonly cause: string;
   readonly help?: string | undefined;
   readonly until?: string | undefined;
   readonly action?: BlockerAction | undefined;
 }
 
-export const blockerOf = <Code extends string>({ code, cause, help, until, action }: Cause<Code>): Blocker<Code> => ({
+export const blockerOf = <Code extends string>({ code, shownAs, cause, help, until, action }: Cause<Code>): Blocker<Code> => ({
   code,
+  ...(shownAs !== undefined && { shownAs }),
   cause,
-  help: help ?? own<BlockerCodeEntry>(blockerCodes, code)?.help ?? blockerCodes.BLOCKED.help,
+  help: help ?? own<BlockerCodeEntry>(blockerCodes, shownAs ?? code)?.help ?? blockerCodes.BLOCKED.help,
   ...(until !== undefined && { until }),
   ...(action !== undefined && { action }),
   detail: help === undefined ? cause : `${cause}; ${help}`,
@@ -67,8 +74,8 @@ export const blocked = <Code extends BlockerCode>(code: Code, cause: string, mor
 export const because = <Code extends BlockerCode>(
   code: Code,
   cause: string,
-  { cause: stated, help, detail, action }: Blocker,
-): Blocker<Code> => blockerOf({ code, cause, help: detail === stated ? undefined : help, action });
+  { shownAs, cause: stated, help, detail, action }: Blocker,
+): Blocker<Code> => blockerOf({ code, shownAs, cause, help: detail === stated ? undefined : help, action });
 
 /** The blocker with more to say about its cause. */
 export function withFacts<Code extends string>(blocker: Blocker<Code>, facts: readonly string[]): Blocker<Code> {

@@ -18,6 +18,7 @@ export const reasons = {
   ),
   drained: blocked('READY', 'drained, and the update starts next'),
   notReady: blocked('NODE_NOT_READY', 'updated but not Ready, so it keeps its slot'),
+  starting: blocked('NODE_NOT_READY', 'updated, and not Ready yet', { shownAs: 'STARTING' }),
   move: blocked('MOVE', 'updated, and about to return to service'),
 };
 

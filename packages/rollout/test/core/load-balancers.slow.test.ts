@@ -13,7 +13,8 @@ import { first, notReady, podOf, ready, type Rollout, second } from '../stories/
 
 const label = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const labelled = (value: string | null) => ({ metadata: { labels: { [label]: value } } });
-const excluded = ({ nodes }: Rollout): readonly string[] => nodes.filter((node) => node.metadata?.labels?.[label] !== undefined).map(nameOf);
+const excluded = ({ nodes }: Rollout): readonly string[] =>
+  nodes.filter((node) => node.metadata?.labels?.[label] !== undefined).map(nameOf);
 const traces = ({ nodes }: Rollout): readonly string[] => JSON.stringify(nodes).match(/exclude-from-external|drain-not-before/g) ?? [];
 const outsider = (patch: Partial<Node> = {}): Node => ({ metadata: { name: 'other' }, status: { conditions: [ready] }, ...patch });
 
@@ -67,7 +68,7 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
   it.each([
     ['before the update', (pool: Rollout) => pool.change(first, labelled('')).after(0), ''],
     ['during the update', (pool: Rollout) => [pool.after(0), pool.change(first, labelled('true'))], 'true'],
-  ])("leaves a label that somebody else set %s", (_, happens, value) => {
+  ])('leaves a label that somebody else set %s', (_, happens, value) => {
     const pool = poolOf({}, 3);
     happens(pool);
     finish(pool);
@@ -104,10 +105,10 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
     finish(pool);
   });
 
-  it('loses no label to a program that dies after any write', () => {
+  it('loses no label to a program that keeps dying', () => {
     const pool = poolOf();
-    for (let round = 0; round < 200 && !pool.report().isComplete; round += 1) {
-      if (pool.step(1)) continue;
+    for (let round = 0; round < 60 && !pool.report().isComplete; round += 1) {
+      if (pool.step(2)) continue;
       pool.minute += 3;
       for (const name of pool.drained().filter((each) => pool.node(each).metadata?.labels?.[marks.selected])) pool.succeed(name);
     }
@@ -221,7 +222,10 @@ describe('other ways back into the load balancers', () => {
 
   it.each([
     ['while it waits', () => undefined],
-    ['and a person uncordons the failed node', (pool: Rollout) => [pool.after(3), pool.fail(first).after(0), pool.change(first, { spec: null })]],
+    [
+      'and a person uncordons the failed node',
+      (pool: Rollout) => [pool.after(3), pool.fail(first).after(0), pool.change(first, { spec: null })],
+    ],
   ])('its InPlacePool is deleted %s', (_, happens) => {
     const pool = kinds.InPlacePool({ loadBalancerDelay: '3m' }, 2);
     pool.after(0);

@@ -69,7 +69,7 @@ export const starts: readonly Story[] = [
     notFor: 'loadBalancers',
     steps: [
       [nothing, '1 → rolling: 1 LEAVING_LOAD_BALANCERS'],
-      [minutesPass(2), '2 → rolling: 2 LEAVING_LOAD_BALANCERS'],
+      [(pool) => pool.after(2), '2 → rolling: 2 LEAVING_LOAD_BALANCERS'],
       [minutesPass(2), '→ done'],
     ],
   },

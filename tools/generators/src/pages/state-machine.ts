@@ -106,6 +106,9 @@ const renderReasons = (): string =>
     'is the `code` of a `Blocker`, and this list is `blockerCodes`. Later releases may add codes. They are grouped by when',
     'a pool signals that it [needs a person](concepts.md#when-a-pool-needs-a-person). A node that counts as failed raises',
     'that signal at once, whatever its code.',
+    '',
+    'While a wait is an ordinary part of a rollout, people see `ASKING`, `QUEUED`, `UPDATING` or `STARTING` instead. That',
+    "is the blocker's `shownAs`. JSON output has both fields.",
     ...Object.entries(sections).flatMap(([section, [heading, ...note]]) => [
       '',
       `## ${heading}`,

@@ -56,7 +56,11 @@ function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { na
   if (running.length > 0) {
     const cause = `its disruption budget ${short.budget} has no room while these nodes are updated: ${listed(running, 5)}`;
     const lasting = disruptions.on(name).find(outlastsUpdates)?.blocker;
-    return blocked('BUDGET_IN_USE', lasting === undefined ? `pod ${short.pod}: ${cause}` : causeOf(lasting), lasting);
+    return blocked(
+      'BUDGET_IN_USE',
+      lasting === undefined ? `pod ${short.pod}: ${cause}` : causeOf(lasting),
+      lasting ?? { shownAs: 'QUEUED' },
+    );
   }
   // Pods that are tied to a node start only once it is released, so an update uses their budget for longer than it holds its slot.
   for (const { blocker, budgets } of disruptions.on(name)) {

@@ -126,7 +126,7 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
   (node, { selection }) =>
     selection === 'by-person' || isReady(node)
       ? undefined
-      : { code: 'NOT_READY', cause: 'the node is not ready, so its agent cannot update it', help: 'repair or replace the node' },
+      : { code: 'NOT_READY', cause: 'the node is not ready, so it cannot be updated', help: 'repair or replace the node' },
 
   // If the last update keeps its critical components from starting, only the next one helps.
   (node, { selection, isTracked }) => {

@@ -90,7 +90,7 @@ export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down:
   const failed = holders.filter(({ needsRetry }) => needsRetry);
   if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
   const help = 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
-  return blocked('NO_FREE_SLOT', cause, down.length > 0 ? { help } : {});
+  return blocked('NO_FREE_SLOT', cause, down.length > 0 ? { help } : { shownAs: 'QUEUED' });
 }
 
 /** Why a node that holds no slot takes no pods. */

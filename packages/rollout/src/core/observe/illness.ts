@@ -139,7 +139,9 @@ export function illnessBlocker({ node: { name }, pod, stage, cause, until }: Fin
   const wayOut = advice({ type: 'accept', node: name, intro: `${repair}; to go on with the node as it is,` });
   const end = until === undefined || Number.isNaN(until) ? undefined : timestamp(until);
   const wait = { help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${end} at the latest`}`, until: end };
-  const found: Blocker = stage === 'failed' ? blocked(code, pod === undefined ? ofNode : onNode, wayOut) : blocked(code, onNode, wait);
+  const shownAs = stage === 'starting' ? 'STARTING' : undefined;
+  const found: Blocker =
+    stage === 'failed' ? blocked(code, pod === undefined ? ofNode : onNode, wayOut) : blocked(code, onNode, { ...wait, shownAs });
   // The exported types list only the codes that they began with.
   return found as BlockerOfPolicy;
 }

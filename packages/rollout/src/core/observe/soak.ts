@@ -133,7 +133,12 @@ export function unhealthyCanary(
   const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
     const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
-    if (verdict !== undefined) return blocked('CANARY_UNHEALTHY', `canary ${name} ${verdict.cause}`, { help });
+    if (verdict !== undefined)
+      return blocked(
+        'CANARY_UNHEALTHY',
+        `canary ${name} ${verdict.cause}`,
+        verdict.isStarting === true ? { shownAs: 'STARTING' } : { help },
+      );
     if (found === undefined || !isBack(found) || track === undefined) continue;
     const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
     if (illness !== undefined) return illnessBlocker(illness, true);

@@ -116,7 +116,9 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   const isCompared = found.state === 'done' || found.isReturning === true;
   if (isCompared && worse.length > 0) {
     const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
-    return heldBack(context, track, present, `is worse than before its update: ${worse.slice(0, 3).join(', ')}${others}`);
+    const lacks = `${worse.slice(0, 3).join(', ')}${others}`;
+    const [held, verdict] = heldBack(context, track, present, `is worse than before its update: ${lacks}`);
+    return [held, verdict.isStarting === true ? { ...verdict, cause: `is back from its update, and still starting: ${lacks}` } : verdict];
   }
   if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
   const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
@@ -173,7 +175,8 @@ function isMissed(
   return others.length === 0 || others.some(({ state }) => state !== 'done');
 }
 
-export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck }: Verdict): Blocker<Verdict['code']> {
+export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck, isStarting }: Verdict): Blocker<Verdict['code']> {
+  if (isStarting === true) return blocked(code, `${name} ${cause}`, { shownAs: 'STARTING', help: `it has until ${until} for that`, until });
   if (until !== undefined)
     return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });
   const intro =

@@ -1,13 +1,20 @@
 // Why a node that is back keeps its slot, and from when it counts as failed.
+import { successTime } from '../../node/history.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
 import { failureText, firstUnpassed, type Probe, probesOf } from '../gates/calls/checks.js';
 import { awaitedHook } from '../gates/calls/hooks.js';
+import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
 import type { Verdict } from '../outcome.js';
 import type { StartContext } from '../types.js';
+import { startupAllowance } from './pods.js';
 
 export type Outcome = readonly [track?: Track, verdict?: Verdict];
+
+/** Whether the node reported its success so recently that its kubelet, devices and own pods may still be starting. */
+export const isJustBack = ({ marks: found }: Pick<RolloutNode, 'marks'>, time: number): boolean =>
+  Math.abs(time - (successTime(found) ?? Infinity)) <= startupAllowance;
 
 /** Checks that have begun go on while the hooks learn that the node has failed by them, or has recovered. */
 const hookBeforeChecks = (context: StartContext, { name, state, hasFailedCheck }: Track): string | undefined =>
@@ -50,7 +57,9 @@ export function heldBack(
       ? -Infinity
       : Math.max(earliest, Date.parse(since) + context.rules.recovery);
   const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
-  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, verdict];
+  const found = context.nodeNamed(present.name);
+  const isStarting = !verdict.isFailed && found !== undefined && isJustBack(found, context.time);
+  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, isStarting ? { ...verdict, isStarting } : verdict];
 }
 
 export const verdictAt = ({ time }: StartContext, code: Verdict['code'], cause: string, end: number): Verdict =>

@@ -17,13 +17,14 @@ import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
+import { isJustBack } from '../observe/verdicts.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
 import type { Starts } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
-import { doneReason, drainReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
+import { doneReason, drainReason, notReadyReason, untilDrained, updateReasonIn, waitReason } from './reasons.js';
 import { isAboutNodes, unwritableNodes } from './wait.js';
 
 /** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
@@ -107,14 +108,17 @@ function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | und
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
   const holders = [...new Set([...slotHolders(rollout), ...verdicts.keys(), ...start])].sort();
   if (holders.length < most) return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
-  return blocked('NO_FREE_SLOT', `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`);
+  const isMoving = verdicts.size === 0 && holders.length > 0 && rollout.nodes.every(({ state }) => state !== 'failed');
+  const cause = `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`;
+  return blocked('NO_FREE_SLOT', cause, { shownAs: isMoving ? 'QUEUED' : undefined });
 }
 
 function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
   if (rollout.driver.judgeSuccess(each).is !== 'confirmed') return rollout.driver.whyUnconfirmed(each);
-  if (!each.isReady) return reasons.notReady;
+  if (!each.isReady) return notReadyReason(each, rollout.now);
+  const shownAs = isJustBack(each, Date.parse(rollout.now)) ? 'STARTING' : undefined;
   if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks))
-    return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since');
+    return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since', { shownAs });
   if (!isFitForRelease(rollout, each))
     return blocked(
       'NODE_NOT_READY',
@@ -125,6 +129,7 @@ function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
   return taint === undefined
     ? reasons.move
     : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it keeps its slot`, {
+        shownAs,
         until: isoTime(taintWaitEnd(each.marks)),
       });
 }

@@ -12,6 +12,7 @@ import { timeoutOf, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
+import { isJustBack } from '../observe/verdicts.js';
 import { awaitedTrial } from '../steps/call-off.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
@@ -29,20 +30,25 @@ export function updateReason(
   { name, phase, marks: found }: Pick<RolloutNode, 'name' | 'phase' | 'marks'>,
   timeoutMilliseconds: number,
   now: string,
+  updater = 'the node agent',
 ): Blocker {
   const { attempt, failureMessage, results, reason } = found;
   const isReported = results.includes('failed') || reason === 'UpdateFailed';
-  if (phase === 'Failed') return failureReason(name, failureMessage ?? (isReported ? 'the node agent reported a failure' : undefined));
+  if (phase === 'Failed') return failureReason(name, failureMessage ?? (isReported ? `${updater} reported a failure` : undefined));
   // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
-  const cause =
-    phase === 'Updating' && attempt ? `the node agent has been updating since ${attempt.started}` : 'waiting for the node agent';
-  return blocked('AGENT', cause, { until: deadlineOf(readyMarkSince(found), timeoutMilliseconds, now) });
+  const cause = phase === 'Updating' && attempt ? `${updater} has been updating since ${attempt.started}` : `waiting for ${updater}`;
+  const until = deadlineOf(readyMarkSince(found), timeoutMilliseconds, now);
+  return blocked('AGENT', cause, { until, shownAs: until === undefined ? undefined : 'UPDATING' });
 }
+
+/** A node that has reported success and is not Ready. */
+export const notReadyReason = (each: Pick<RolloutNode, 'marks'>, now: string): Blocker =>
+  isJustBack(each, Date.parse(now)) ? reasons.starting : reasons.notReady;
 
 /** The same where the driver knows the node's own timeout. */
 export const updateReasonIn = (rollout: RolloutContext, each: RolloutNode): Blocker =>
   (each.phase === 'Updating' && rebootRequest(each) !== undefined ? rebootBlocker(rollout, each) : undefined) ??
-  updateReason(each, timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds), rollout.now);
+  updateReason(each, timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds), rollout.now, rollout.driver.updater);
 
 /** A wait for a machine controller's drain, with the drain's deadline unless it has an end of its own. */
 export function untilDrained({ policy, now }: RolloutContext, { marks: found, settings }: RolloutNode, blocker: Blocker): Blocker {
@@ -71,7 +77,7 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
     });
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
   if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
-    return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new template next');
+    return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new target next');
   if (plan.isDrained) return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };

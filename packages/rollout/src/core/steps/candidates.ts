@@ -1,5 +1,8 @@
+import { marks } from '@gardener-inplace/api';
+import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { transitionFor } from '@gardener-inplace/node-state';
 import { isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { findCondition } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import { isDrainedElsewhere, markNode, transition, type UpdateContext } from './driver.js';
@@ -22,10 +25,22 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
     const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
     // A drain that a machine controller has begun cannot be called off.
     if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) return undefined;
-    if (!isTakenUpElsewhere(found)) return transition(rollout, each, ['release', 'template-reverted']);
+    if (!isTakenUpElsewhere(found)) return letGo(rollout, each);
     const why = 'the machine controller would otherwise keep draining the node';
     return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
   });
+
+/** The owner of a node that was rebooted outside its window has to learn that the pool did not do it. */
+function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+  const decision = transition(rollout, each, ['release', 'template-reverted']);
+  if (decision === undefined || rollout.driver.isStanding !== true) return decision;
+  const changedAt = findCondition(each.node, 'Ready')?.lastTransitionTime ?? '';
+  const wasDown = Date.parse(changedAt) > Date.parse(annotationsOf(each.node)[marks.waitingSince] ?? '');
+  const cause = wasDown
+    ? "it has been down meanwhile, so something else may have rebooted it without a drain, such as the host's own updater"
+    : 'the pool has changed, or something else has updated or rebooted the host';
+  return { ...decision, why: `the node is up to date although the pool has not updated it: ${cause}` };
+}
 
 function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;

@@ -52,7 +52,16 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
   if (loadBalancers === undefined) return drainOfPods(rollout, each, since);
   const limits = drainLimits(undefined, rollout.policy.drainTimeoutMilliseconds);
   const plan = { isDrained: false, force: undefined, limits, evict: [], end: [], remove: [], waiting: [], volumes: [] };
-  return { plan, stuck: [], refusal: undefined, isGuarded: true, deadline: Infinity, before: loadBalancers.writes, after: [], loadBalancers };
+  return {
+    plan,
+    stuck: [],
+    refusal: undefined,
+    isGuarded: true,
+    deadline: Infinity,
+    before: loadBalancers.writes,
+    after: [],
+    loadBalancers,
+  };
 }
 
 function drainOfPods(rollout: RolloutContext, each: RolloutNode, since: string): Drain {

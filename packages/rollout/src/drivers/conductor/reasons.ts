@@ -11,8 +11,9 @@ import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.
 import { lazy, podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
+import { isJustBack } from '../../core/observe/verdicts.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
-import { deadlineOf, drainReason, updateReason, waitReason } from '../../core/status/reasons.js';
+import { deadlineOf, drainReason, notReadyReason, updateReason, waitReason } from '../../core/status/reasons.js';
 import { judgePool } from '../../core/status/status.js';
 import { type Line, lineOf, lostLines, unwritableNodes } from '../../core/status/wait.js';
 import type { ConductorRollout } from './driver.js';
@@ -73,7 +74,7 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
         ? timeoutReason(member, context)
         : updateReason(member, context.updateTimeoutMilliseconds, context.now);
     case 'Succeeded':
-      return member.isReady ? reasons.move : reasons.notReady;
+      return member.isReady ? reasons.move : notReadyReason(member, context.now);
   }
 }
 
@@ -108,6 +109,7 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
     return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', { help: 'uncordon it when it can take pods' });
   if (away === 'starting')
     return blocked('NODE_TAINTED', `the taint ${startingTaint(node)} keeps pods off`, {
+      shownAs: isJustBack(member, Date.parse(now)) ? 'STARTING' : undefined,
       help: "if it stays, check the node's DaemonSet pods",
     });
   const hold = holdBlocker(node, now);

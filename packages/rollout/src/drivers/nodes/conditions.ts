@@ -10,9 +10,12 @@ const longestMessage = 2000;
 
 type Wording = readonly [reason: string, message: string];
 
+/** Steps that take moments, and whose names would only confuse as the reason of a pool. */
+const steps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
+
 /** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
-const wordingOf = (blocker: Blocker): Wording => [
-  camelCase(blocker.code),
+const wordingOf = (blocker: Blocker, code: string): Wording => [
+  steps.has(code) ? 'Updating' : camelCase(code),
   blocker.code === 'MANUAL' ? 'waiting for a person to select the next node' : sentenceOf(blocker).slice(0, longestMessage),
 ];
 
@@ -36,7 +39,8 @@ export function conditionsOf(
   };
   const wait =
     stuck ?? (blocker?.code === 'START' || blocker?.code === 'SLOT' ? undefined : blocker && withNode(blocker, blocker.action?.node));
-  const open: Wording = wait === undefined ? ['Updating', 'nodes are being updated'] : wordingOf(wait);
+  const open: Wording =
+    wait === undefined ? ['Updating', 'nodes are being updated'] : wordingOf(wait, stuck?.code ?? wait.shownAs ?? wait.code);
   const progress: Wording = state === 'done' ? ['UpToDate', 'every node is up to date'] : open;
   const alarm: Wording = stuck === undefined ? ['NotBlocked', 'nothing needs a person'] : open;
   const isReady = hasCompleted && stuck === undefined;

@@ -134,6 +134,8 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     limit: limitOf(pool, policy, left),
     unreadable: snapshot.record !== undefined && record === undefined ? recordUnreadable('the record') : undefined,
     gates: options.gates ?? [],
+    // The caller may have agents, or update the nodes itself.
+    updater: overlay === undefined ? 'the updater' : undefined,
     unavailable: () =>
       nodes
         .filter((each) => !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name))

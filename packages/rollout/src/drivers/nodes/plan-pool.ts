@@ -25,7 +25,7 @@ import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 /** Reports expire without any change of an object. */
 const idleMilliseconds = 10 * minute;
 
-const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered');
+const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered', { shownAs: 'DRAIN' });
 
 const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 'check spec.nodeSelector and the labels of the nodes' });
 
@@ -90,7 +90,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       updatingNodes: counts.updating,
       failedNodes: counts.failed,
       ...pendingVersion(pool, found, selection, isComplete),
-      conditions: conditionsOf(pool, poolStatus, completed === generation, now),
+      conditions: conditionsOf(pool, { ...poolStatus, blocker: summary.behind(blocker) }, completed === generation, now),
       ...(record !== undefined && { record }),
     },
     checks: found.record?.progress?.checks,

@@ -135,7 +135,7 @@ function decisionsOf(rollout: UpdateContext, { closing, grants, progress }: Sele
     ...decideEach([...closing], ([name, write]) =>
       decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
     ),
-    ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, 'the node has a slot', writes)),
+    ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, "it is the node's turn, so it is cordoned", writes)),
     ...planStaging(rollout),
     ...closingsOf(rollout, { progress, grants }),
     ...planSoftTaints(rollout),

@@ -27,7 +27,7 @@ import { isLeftOut } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';
 import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
-import { agentNeeds, type Answer, answerOf, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
+import { agentNeeds, type Answer, answerOf, askedSince, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
 import { recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
@@ -102,7 +102,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
   const sharing = sharingOf(pool, rivals, all, selected, now);
   const seen = (node: Node): Node => poolView(node, name).node;
-  const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion };
+  const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion, since: askedSince(pool, now) };
   const overlapOf = (node: Node) => (sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined);
   // A node may join with a later patch. One that a pool has taken there is another matter: the user may be hoping for a downgrade.
   const isReached = lazy(() => selected.some((node) => patchesAhead(node, wanted.kubernetesVersion) === 0));

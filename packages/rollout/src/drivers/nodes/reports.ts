@@ -8,7 +8,7 @@ import { agentProblemsOf } from '../../node/agent-problems.js';
 import { hasOpenAttempt } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, nameOf, own } from '../../objects/helpers.js';
+import { findCondition, listed, nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { type Key, policyKeys } from '../../policy/keys.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -50,6 +50,15 @@ export function overlapOn(node: Node, pool: InPlacePool, pools: readonly InPlace
 interface Wanted {
   readonly revision: string;
   readonly kubernetesVersion: string | undefined;
+  /** Since when the agents can know the revision, in milliseconds. Default: long ago. */
+  readonly since?: number;
+}
+
+/** When the pool got its work, as far as its status shows. An edit in the middle of a rollout leaves no time. */
+export function askedSince(pool: InPlacePool, now: string): number {
+  const complete = findCondition(pool, 'Complete');
+  if (complete?.status === 'True') return complete.observedGeneration === pool.metadata?.generation ? 0 : Date.parse(now);
+  return Date.parse(complete?.lastTransitionTime ?? pool.metadata?.creationTimestamp ?? '') || 0;
 }
 
 /** When the node got its latest claim, if its agent has not seen that yet. A claim that was given back counts until the agent answers. */
@@ -62,9 +71,14 @@ export function unheardSince(node: Node): number | undefined {
     : Date.parse(latest.slice(latest.lastIndexOf('@') + 1)) || undefined;
 }
 
-export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, now: string): Answer {
+export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }: Wanted, now: string): Answer {
   const [name, report] = [nameOf(node), hostReportOf(node)];
-  if (report?.revision !== revision) return blocked('NO_REPORT', `the agent on ${name} has not said whether the node is up to date`);
+  if (report?.revision !== revision) {
+    const isEarly = Date.parse(now) < Math.max(since, Date.parse(node.metadata?.creationTimestamp ?? '') || 0) + answerDelay;
+    return blocked('NO_REPORT', `the agent on ${name} has not said whether the node is up to date`, {
+      shownAs: isEarly ? 'ASKING' : undefined,
+    });
+  }
   // A report from the future would never expire.
   if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
     return blocked('NO_REPORT', `the agent on ${name} last reported at ${report.at}`, { help: 'check that it runs, and its clock' });
@@ -77,7 +91,7 @@ export function answerOf(node: Node, { revision, kubernetesVersion }: Wanted, no
   if (order.ok && order.value === 0) return report.state;
   const cause = `on ${name}, upToDate exits with 0, but the kubelet reports ${quoted(kubelet || 'no version')} instead of ${kubernetesVersion}`;
   return Date.parse(now) - Date.parse(report.at) < kubeletDelay
-    ? blocked('NO_REPORT', cause, { help: 'wait for the kubelet' })
+    ? blocked('NO_REPORT', cause, { shownAs: 'STARTING', help: 'wait for the kubelet' })
     : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
 }
 

@@ -36,8 +36,8 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
 const notGivenBack = (left: Leavers): Blocker =>
-  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once no agent is at work on it`, {
-    help: 'if this lasts, check the log of its agent, or set the node aside',
+  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once its update has ended`, {
+    help: 'if this lasts, check the log of the program that updates it, or set the node aside',
   });
 
 /** No step fails a node that has left the pool. */
@@ -102,7 +102,12 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
       ],
     };
   });
-  return { ...judged, selection, isEmpty: lines.length === 0, report };
+  /** Nodes that wait for their turn say little about a pool, so this names what the first node that is away waits for. */
+  function behind(blocker: Blocker | undefined): Blocker | undefined {
+    const away = blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;
+    return away === undefined ? blocker : withNode(away.reason(), away.name);
+  }
+  return { ...judged, behind, selection, isEmpty: lines.length === 0, report };
 }
 
 export type Summary = ReturnType<typeof summaryOf>;

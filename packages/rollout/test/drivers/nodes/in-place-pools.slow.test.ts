@@ -65,9 +65,9 @@ describe('a rollout', () => {
 describe('a node without an answer', () => {
   const annotated = (text: string) => (cluster: Cluster) => cluster.patch('a', { metadata: { annotations: { [marks.hostReport]: text } } });
   it.each<[string, (cluster: Cluster) => unknown, string]>([
-    ['has no report', () => undefined, 'NoReport Blocked=False'],
-    ['has a malformed report', annotated('{"state":"up-to-date"}'), 'NoReport Blocked=False'],
-    ['answered for other commands', (cluster) => cluster.report('a', 'outdated').apply({ target: 'v2' }), 'NoReport Blocked=False'],
+    ['has no report', () => undefined, 'Asking Blocked=False'],
+    ['has a malformed report', annotated('{"state":"up-to-date"}'), 'Asking Blocked=False'],
+    ['answered for other commands', (cluster) => cluster.report('a', 'outdated').apply({ target: 'v2' }), 'Asking Blocked=False'],
     ['answered two days ago', (cluster) => (cluster.report('a', 'up-to-date').minute += 48 * 60), 'NoReport Blocked=False'],
     ['reports an error', (cluster) => cluster.report('a', 'error', 'exit code 127'), 'HostError Blocked=True'],
   ])('is not touched, and keeps the pool from being complete: it %s', (_, prepare, conditions) => {

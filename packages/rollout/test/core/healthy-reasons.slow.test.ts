@@ -1,0 +1,103 @@
+// What people are shown while nothing is wrong, and that the same wait is shown as a fault once it lasts.
+import { marks } from '@gardener-inplace/api';
+import { findCondition } from '@gardener-inplace/api/helpers';
+import { describe, expect, it } from '@jest/globals';
+import type { PoolPolicy } from '../../src/index.js';
+import { type Kind, kinds } from '../stories/kinds.js';
+import { InPlace } from '../stories/plain-pools.js';
+import { first, gpus, podOf, ready, type Rollout, second } from '../stories/world.js';
+
+const shownFor = (pool: Rollout): readonly string[] => pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
+const reasonOf = (pool: InPlace): string | undefined => findCondition({ status: pool.plan().status }, 'Complete')?.reason;
+
+/** The first node is back, and its device plugin has not registered yet. */
+function justBack<P extends Rollout>(pool: P): P {
+  pool.update(first, gpus(null));
+  return pool;
+}
+
+describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
+  it('shows a running update and the nodes behind it without advice', () => {
+    const pool = kinds[kind]({}, 2);
+    pool.after(0);
+    expect(shownFor(pool)).toEqual(['UPDATING', 'QUEUED']);
+    expect(pool.report().nodes.map(({ blocker }) => [blocker.code, blocker.help])).toEqual([
+      ['AGENT', 'no action needed'],
+      ['NO_FREE_SLOT', 'no action needed'],
+    ]);
+    expect(pool.said().includes('node agent')).toBe(kind !== 'planNodes');
+  });
+
+  it('does not call the nodes behind a failed one queued', () => {
+    const pool = kinds[kind]({}, 2);
+    pool.after(0);
+    pool.fail(first).after(0);
+    expect(shownFor(pool)).toEqual(['FAILED', expect.not.stringMatching('QUEUED')]);
+  });
+
+  it.each<PoolPolicy>([{}, { canary: 1 }])('gives a node five minutes to start before it is called worse, under %j', (policy) => {
+    const pool = justBack(kinds[kind](policy, 2));
+    expect([shownFor(pool)[0], pool.report().nodes[0]?.waitsFor]).toEqual(['STARTING', 'NODE_WORSE']);
+    expect(pool.said()).not.toMatch(/worse than|failed/);
+    pool.after(6);
+    expect(shownFor(pool)[0]).toBe('NODE_WORSE');
+    expect(pool.said()).toContain('is worse than before its update');
+  });
+});
+
+describe('the reason of an InPlacePool', () => {
+  it.each<[PoolPolicy, string]>([
+    [{}, 'NodeWorse'],
+    [{ canary: 1 }, 'CanaryUnhealthy'],
+  ])('under %j is Starting at first, and %s later', (policy, later) => {
+    const pool = justBack(new InPlace(policy, 2));
+    expect(reasonOf(pool)).toBe('Starting');
+    pool.after(6);
+    expect(reasonOf(pool)).toBe(later);
+  });
+
+  it('is Updating while a node is, whether or not others wait', () => {
+    const pool = new InPlace({}, 2);
+    pool.after(0);
+    expect(reasonOf(pool)).toBe('Updating');
+    pool.update(first);
+    expect(reasonOf(pool)).toBe('Updating');
+  });
+
+  it('names the finalizer that keeps a drain, and not the budget that other nodes wait for', () => {
+    const pool = new InPlace({}, 2);
+    const kept = podOf('ReplicaSet', 'web', first);
+    pool.pods = [{ ...kept, metadata: { ...kept.metadata, finalizers: ['example.com/keep'], deletionTimestamp: pool.time() } }];
+    pool.after(0);
+    expect(findCondition({ status: pool.plan().status }, 'Complete')).toMatchObject({
+      reason: 'PodsLeaving',
+      message: expect.stringMatching(/^on node-01, .*finalizer example.com\/keep/),
+    });
+  });
+
+  it('is Asking for three minutes, and then says that an agent is silent', () => {
+    const pool = new InPlace({}, 1);
+    pool.silent.add(first);
+    pool.after(0);
+    expect(reasonOf(pool)).toBe('Asking');
+    pool.after(3);
+    expect(reasonOf(pool)).toBe('NoReport');
+  });
+});
+
+describe('a waiting node that turns out to be up to date', () => {
+  it.each([
+    ['was down meanwhile', 5, 'something else may have rebooted it without a drain'],
+    ['was not', -60, 'the pool has changed, or something else has updated'],
+  ])('and %s is released with the reason', (_, minute, words) => {
+    const pool = new InPlace({ window: '02:00-04:00' }, 2);
+    pool.after(0);
+    pool.minute = 6;
+    const report = JSON.parse(pool.node(second).metadata!.annotations![marks.hostReport]!) as object;
+    pool.change(second, {
+      metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, state: 'up-to-date' }) } },
+      status: { conditions: [{ ...ready, lastTransitionTime: pool.time(minute) }] },
+    });
+    expect(pool.plan().decisions).toMatchObject([{ kind: 'release', subject: `Node/${second}`, why: expect.stringContaining(words) }]);
+  });
+});
