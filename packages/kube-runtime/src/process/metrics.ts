@@ -39,7 +39,16 @@ export interface Metrics {
     help: string,
     labels?: readonly string[],
   ): { add(labels?: Readonly<Record<string, string>>, by?: number): void };
-  gauge(name: string, help: string, labels?: readonly string[]): { set(value: number, labels?: Readonly<Record<string, string>>): void };
+  /** A gauge of the program's own. A series stays until it is removed, so remove those that name an object once it is gone. */
+  gauge(
+    name: string,
+    help: string,
+    labels?: readonly string[],
+  ): {
+    set(value: number, labels?: Readonly<Record<string, string>>): void;
+    /** Removes the series with exactly these labels. `createMetrics` provides it; a `Metrics` of your own need not. */
+    remove?(labels: Readonly<Record<string, string>>): void;
+  };
   histogram(
     name: `${string}_seconds`,
     help: string,
@@ -182,7 +191,7 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     },
     gauge: (name, help, labels) => {
       const own = gaugeOf(name, help, labels);
-      return { set: (value, values = {}) => own.set(values, value) };
+      return { set: (value, values = {}) => own.set(values, value), remove: (values) => own.remove(values) };
     },
     histogram: (name, help, labels) => {
       const own = histogramOf(name, help, labels);

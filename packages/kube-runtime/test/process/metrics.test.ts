@@ -116,6 +116,14 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
     expect(await sample(other, 'nodes_')).toEqual([]);
   });
 
+  it('removes one series of a gauge, and keeps the others', async () => {
+    const metrics = open();
+    const gauge = metrics.gauge('node_down', 'Nodes that are down.', ['pool', 'node']);
+    for (const node of ['a', 'b']) gauge.set(1, { pool: 'gpu', node });
+    gauge.remove?.({ node: 'a', pool: 'gpu' });
+    expect(await sample(metrics, 'node_down')).toEqual(['node_down{pool="gpu",node="b"} 1']);
+  });
+
   it('tells memory and event-loop delay of the process when asked', async () => {
     const text = await createMetrics({ program: 'spec', version: '1' }).text();
     expect(text).toContain('nodejs_eventloop_lag_seconds');
