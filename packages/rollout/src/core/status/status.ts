@@ -8,6 +8,7 @@ import { isLeftOut } from '../record/set-aside.js';
 import { followStall, stuckMilliseconds } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
 import { evidenceOf } from './evidence.js';
+import { nodeReasons } from './node-reasons.js';
 import { activityOf, isAboutNodes, type Line, type StatusInput, waitOf } from './wait.js';
 
 /** Where a pool stands. It has the same meaning for every kind of pool. */
@@ -21,9 +22,10 @@ export interface PoolStatus {
   readonly blocker: Blocker | undefined;
   /**
    * What a person has to look at: a failure or an invalid pool at once, a workload that fails on updated nodes after a quarter of an
-   * hour, and an unplanned wait once the pool has made no progress for an hour. No decision depends on it.
+   * hour, and an unplanned wait once the pool has made no progress for an hour. No decision depends on it. It has a `node` if it is
+   * about one.
    */
-  readonly needsPerson: Blocker | undefined;
+  readonly needsPerson: (Blocker & { readonly node?: string }) | undefined;
   /** How many `nodes` there are, and how many of them are `done`, `updating` and `failed`. */
   readonly counts: { readonly nodes: number; readonly updated: number; readonly updating: number; readonly failed: number };
   /** Includes nodes that were lost. One that is set aside unfinished is `waiting`. */
@@ -34,6 +36,13 @@ export interface PoolStatus {
     readonly state: 'waiting' | 'updating' | 'failed' | 'done';
     /** Why it failed. */
     readonly detail?: string;
+    /**
+     * The code of why it has failed, is ill or is unavailable. Absent for a node that only waits, and in a pool that is done. Of the
+     * nodes that have not failed and are not ill, at most 100 have it.
+     */
+    readonly reason?: Blocker['code'];
+    /** It has been unhealthy since its update, so no other node starts. */
+    readonly isIll?: boolean;
   }[];
 }
 
@@ -51,14 +60,18 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     const { explained } = evidenceOf(rollout.cluster);
     const reasonOf = ({ reason, member }: Line): Blocker =>
       member === undefined ? reason() : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
-    const named = (line: Line): Blocker => withNode(reasonOf(line), line.name);
+    const named = (line: Line): Blocker => about(withNode(reasonOf(line), line.name), line.name);
     const urgent = urgentCause(rollout, input, open, named);
     const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
     const stuck = cause && ('reason' in cause ? named(cause) : cause);
-    const needsPerson = urgent ?? (stuck && asStuck(stuck));
-    const nodes = lines.map(({ name, phase, state, reason }) =>
-      state === 'failed' ? { name, phase: 'Failed' as const, state, detail: reason().cause } : { name, phase, state },
-    );
+    const problem = urgent ?? (stuck && { ...stuck, ...asStuck(stuck) });
+    const needsPerson = problem && about(problem, problem.action?.node);
+    const reasons = isComplete ? undefined : nodeReasons(rollout, input.starts, lines);
+    const nodes = lines.map(({ name, phase, state, reason }) => {
+      if (state !== 'failed') return { name, phase, state, ...reasons?.get(name) };
+      const { code, cause: detail } = reason();
+      return { name, phase: 'Failed' as const, state, detail, reason: code };
+    });
     const count = (wanted: Line['state']): number => countOf(lines, ({ state }) => state === wanted);
     const counts = { nodes: lines.length, updated: count('done'), updating: count('updating'), failed: count('failed') };
     const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
@@ -114,10 +127,16 @@ function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInp
   if (ofPool !== undefined) return ofPool;
   const failed = open.find(({ state }) => state === 'failed');
   if (failed !== undefined) return named(failed);
-  const obstacleOfLine = ({ doubt, member, state }: Line) =>
-    doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
-  return open.map(obstacleOfLine).find((each) => hasTrait(each, 'urgent')) ?? alarm ?? starts?.alarm ?? awaitedAgreement(rollout, starts);
+  for (const { name, doubt, member, state } of open) {
+    const obstacle = doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
+    if (obstacle !== undefined && hasTrait(obstacle, 'urgent')) return about(obstacle, name);
+  }
+  return alarm ?? starts?.alarm ?? awaitedAgreement(rollout, starts);
 }
+
+/** Notes which node a blocker is about, unless that is noted already. */
+const about = (blocker: Blocker, node: string | undefined): NonNullable<PoolStatus['needsPerson']> =>
+  node === undefined ? blocker : { node, ...blocker };
 
 /** Most reasons of a node do not name it. */
 export const withNode = (blocker: Blocker, node: string | undefined): Blocker =>
