@@ -80,6 +80,13 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       [...(await metrics.text()).matchAll(/^gardener_inplace_(?:nodes|rollout_\w+){pool="[\w/]+"(?:,(\w+)="(\w+)")?} ([1-9])/gm)].map(
         ([, label, value = 'needs a person', count]) => (label === 'phase' ? `${count} ${value}` : value),
       ),
+    /** The series of one of our metrics as `label=value ... value`, without the label `pool`. */
+    series: async (name: string): Promise<readonly string[]> =>
+      [...(await metrics.text()).matchAll(new RegExp(`^gardener_inplace_${name}{pool="[\\w/]+",?(.*)} (\\d+)$`, 'gm'))].map(
+        ([, labels = '', value]) => `${labels.replaceAll('"', '').replaceAll(',', ' ')} ${value}`.trim(),
+      ),
+    /** Ends the running process, as the loss of its Lease does. */
+    end: (): Promise<void> => end(),
     /** Starts a new process in place of the running one. Resolves once its caches are filled, which takes real time. */
     async start(more: Pick<ControllerOptions, 'policy'> = {}, through = (each: KubeClient) => each): Promise<void> {
       await end();

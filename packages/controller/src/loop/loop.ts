@@ -51,6 +51,8 @@ export interface LoopOptions {
     | (Pick<PoolCallOptions, 'allowCommands' | 'onAnswer'> & { readonly describeTarget?: (() => Promise<string | undefined>) | undefined })
     | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
+  /** Whether the last status says why the run has ended. It then stays in the metrics. Default: no. */
+  readonly isStatusFinal?: (() => boolean) | undefined;
   /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
 }
@@ -162,6 +164,8 @@ export function createLoop(options: LoopOptions): Loop {
         },
       });
     } finally {
+      // Another process may lead from now on, and this one no longer knows how the pools stand.
+      if (!options.isStatusFinal?.()) poolMetrics?.removeAll();
       watching.abort();
       for (const each of [signal, cancelled]) each?.removeEventListener('abort', stopCalls);
       await Promise.all([...watches, calls.stop()]);

@@ -1,35 +1,84 @@
 import type { Metrics } from '@gardener-inplace/kube-runtime';
 import { phases } from '@gardener-inplace/node-state';
-import type { Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
+import type { Blocker, Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
+import type { Interruption } from './failing-reads.js';
+import { createPoolGauge, type Sample } from './pool-gauge.js';
 
 /** The metrics of rollouts. They are the same for every kind of pool. */
 export interface PoolMetrics {
   countDecision(decision: DecisionKind): void;
   countCall(pool: string, call: Call, isOk: boolean): void;
-  setStatus(pool: string, status: Pick<PoolStatus, 'state' | 'needsPerson' | 'nodes'>): void;
-  /** For a pool that needs a person and has no status. Its nodes stay as they were last seen. */
-  setStopped(pool: string): void;
+  setStatus(pool: string, status: PoolStatus): void;
+  /** For a pool that has no status. Once it needs a person, only the numbers of nodes by phase stay as they were last seen. */
+  setInterrupted(pool: string, why: Interruption): void;
+  /** Removes the gauges of a pool that is gone, or that another replica reports. */
+  remove(pool: string): void;
+  removeAll(): void;
 }
 
-const states: readonly PoolStatus['state'][] = ['done', 'rolling', 'waiting', 'held', 'stopped'];
+type NodeStatus = PoolStatus['nodes'][number];
+
+const poolStates: readonly PoolStatus['state'][] = ['done', 'rolling', 'waiting', 'held', 'stopped'];
+const nodeStates: readonly NodeStatus['state'][] = ['waiting', 'updating', 'failed', 'done'];
+
+/** A gate of the caller's may return any text as its code. */
+const labelOf = (code: Blocker['code']): string => (/^[A-Za-z]\w{0,62}$/.test(code) ? code : 'BLOCKED');
+
+function sampleOf({ name, state, reason, isIll }: NodeStatus): readonly Sample[] {
+  if (reason === undefined) return [];
+  const unlessIll = state === 'failed' || state === 'updating' ? state : 'unavailable';
+  return [[1, { node: name, state: isIll === true ? 'ill' : unlessIll, reason: labelOf(reason) }]];
+}
 
 export function createPoolMetrics(metrics: Metrics): PoolMetrics {
   const decisions = metrics.counter('gardener_inplace_decisions_total', 'Decisions carried out.', ['decision']);
-  const nodes = metrics.gauge('gardener_inplace_nodes', 'Nodes by pool and phase of their update.', ['pool', 'phase']);
-  const rollouts = metrics.gauge('gardener_inplace_rollout_state', "1 for the state of a pool's rollout, else 0.", ['pool', 'state']);
-  const needs = metrics.gauge('gardener_inplace_rollout_needs_person', '1 while a pool needs a person, else 0.', ['pool']);
   const calls = metrics.counter('gardener_inplace_calls_total', 'Calls of checks and hooks.', ['pool', 'kind', 'name', 'result']);
-  function setState(pool: string, current: PoolStatus['state'], needsPerson: boolean): void {
-    for (const state of states) rollouts.set(Number(state === current), { pool, state });
-    needs.set(Number(needsPerson), { pool });
+  const gauge = (name: string, help: string, ...labels: string[]) => createPoolGauge(metrics, name, help, labels);
+  const gauges = {
+    phases: gauge('gardener_inplace_nodes', 'Nodes by pool and phase of their update.', 'phase'),
+    state: gauge('gardener_inplace_rollout_state', "1 for the state of a pool's rollout, else 0.", 'state'),
+    needsPerson: gauge('gardener_inplace_rollout_needs_person', '1 while a pool needs a person, else 0.'),
+    progress: gauge('gardener_inplace_pool_nodes', 'Nodes of a pool that are waiting, updating, failed or done.', 'state'),
+    blocker: gauge('gardener_inplace_pool_blocker', '1 for the reason why a pool starts no further node, or is not done.', 'reason'),
+    problem: gauge('gardener_inplace_pool_problem', '1 for the reason why a pool needs a person, and its node if any.', 'node', 'reason'),
+    nodes: gauge('gardener_inplace_node_reason', '1 for the reason of a node that is unavailable or ill.', 'node', 'state', 'reason'),
+  };
+
+  function setState(pool: string, current: PoolStatus['state'], problem: PoolStatus['needsPerson']): void {
+    const states = poolStates.map((state): Sample => [Number(state === current), { state }]);
+    gauges.state.replace(pool, states);
+    gauges.needsPerson.replace(pool, [[Number(problem !== undefined), {}]]);
+    gauges.problem.replace(pool, problem === undefined ? [] : [[1, { node: problem.node ?? '', reason: labelOf(problem.code) }]]);
   }
+
+  function setBlocker(pool: string, blocker: Blocker | undefined): void {
+    gauges.blocker.replace(pool, blocker === undefined ? [] : [[1, { reason: labelOf(blocker.code) }]]);
+  }
+
   return {
     countDecision: (decision) => decisions.add({ decision }),
     countCall: (pool, { kind, name }, isOk) => calls.add({ pool, kind, name, result: isOk ? 'success' : 'failure' }),
-    setStatus(pool, status) {
-      for (const phase of phases) nodes.set(status.nodes.filter((node) => node.phase === phase).length, { pool, phase });
-      setState(pool, status.state, status.needsPerson !== undefined);
+    setStatus(pool, { state: current, blocker, needsPerson, nodes }) {
+      const byPhase = phases.map((phase): Sample => [nodes.filter((node) => node.phase === phase).length, { phase }]);
+      const byState = nodeStates.map((state): Sample => [nodes.filter((node) => node.state === state).length, { state }]);
+      gauges.phases.replace(pool, byPhase);
+      gauges.progress.replace(pool, byState);
+      gauges.nodes.replace(pool, nodes.flatMap(sampleOf));
+      setState(pool, current, needsPerson);
+      setBlocker(pool, blocker);
     },
-    setStopped: (pool) => setState(pool, 'stopped', true),
+    setInterrupted(pool, { blocker, needsPerson }) {
+      setBlocker(pool, blocker);
+      if (!needsPerson) return;
+      setState(pool, 'stopped', blocker);
+      gauges.progress.replace(pool, []);
+      gauges.nodes.replace(pool, []);
+    },
+    remove(pool) {
+      for (const each of Object.values(gauges)) each.replace(pool, []);
+    },
+    removeAll() {
+      for (const each of Object.values(gauges)) each.clear();
+    },
   };
 }

@@ -78,7 +78,6 @@ export function createReconciler(
   /** Consecutive reconciles in which a write was refused. */
   let refusedRounds = 0;
   let lastClosing = -Infinity;
-  let isMeasured = false;
   /** Undefined while the pool is idle. */
   let work: Work | undefined;
 
@@ -100,11 +99,8 @@ export function createReconciler(
     const found = driver.interrupted(pool, why);
     // The next plan needs no Leases to see that the pool is gone.
     if (found === undefined) return void (work = undefined);
-    if (why.needsPerson) {
-      isMeasured = true;
-      metrics?.setStopped(pool);
-      events.interrupted(found.regarding, why.blocker);
-    }
+    metrics?.setInterrupted(pool, why);
+    if (why.needsPerson) events.interrupted(found.regarding, why.blocker);
     // A write may well fail too. The failed read is the one to report.
     await apply(found.steps ?? [], [], signal, () => undefined).catch(() => undefined);
   }
@@ -179,8 +175,7 @@ export function createReconciler(
     const isRetry = steps.some(({ writes }) => writes.some(faulty.isRetry));
     const view = plan.view !== 'gone' && !isRetry && around.isWatched ? plan.view?.() : undefined;
     if (view !== undefined) metrics?.setStatus(pool, view.status);
-    isMeasured ||= view !== undefined;
-    if (plan.view === 'gone' && isMeasured) metrics?.setStatus(pool, { state: 'done', needsPerson: undefined, nodes: [] });
+    if (plan.view === 'gone') metrics?.remove(pool);
     // Steps that are left need this reconciler's backoff.
     if (plan.view === 'gone' && steps.length === 0) around.onGone();
 

@@ -133,6 +133,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     // The outage decides when to give up.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
+    isStatusFinal: () => end !== undefined && ('plan' in end || hasNamedRead),
     onReconciled: () => void (lastPass = clock.monotonic()),
   });
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
