@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { inRoot } from '../stages/root.mjs';
-import { withAbsoluteLinks } from './address.mjs';
+import { withAbsoluteLinks, withAbsoluteRunbooks } from './address.mjs';
 import { product } from './settings.mjs';
 import { chartFolder } from './versions.mjs';
 
@@ -14,6 +14,7 @@ import { chartFolder } from './versions.mjs';
 export const writePublishedChart = (folder, { repository, source, image, charts, commit, digest }) => {
   cpSync(inRoot(chartFolder), folder, { recursive: true });
   cpSync(inRoot('LICENSE'), join(folder, 'LICENSE'));
+  /** @type {(name: string, change: (text: string) => string) => void} */
   const rewrite = (name, change) => writeFileSync(join(folder, name), change(readFileSync(join(folder, name), 'utf8')));
   const chart = parse(readFileSync(join(folder, 'Chart.yaml'), 'utf8'));
   // Annotations and not values, because `helm upgrade --reuse-values` would keep the image of the old chart.
@@ -31,6 +32,7 @@ export const writePublishedChart = (folder, { repository, source, image, charts,
     maintainers: [{ name: `The ${product} maintainers`, url: `${source}/issues` }],
   };
   rewrite('Chart.yaml', () => stringify({ ...chart, ...address, annotations }));
+  rewrite('files/alerts.generated.yaml', (text) => withAbsoluteRunbooks(text, { repository, commit }));
   rewrite('README.md', (text) =>
     withAbsoluteLinks(text, { repository, commit, directory: chartFolder }).replaceAll('oci://REGISTRY/charts', `oci://${charts}`),
   );

@@ -32,10 +32,10 @@ it('exports every metric that the manual lists or alerts on', async () => {
   world.startController({}, { metrics });
   await world.until(() => world.nodes().length === 1);
   const text = await metrics.text();
-  const files = ['docs/operate.md', 'examples/alerts.yaml'].map((path) => readFile(new URL(`../../../${path}`, import.meta.url), 'utf8'));
+  const files = ['docs/monitor.md', 'examples/alerts.yaml'].map((path) => readFile(new URL(`../../../${path}`, import.meta.url), 'utf8'));
   const page = (await Promise.all(files)).join();
-  // The webhook registers the first itself, and its tests look for it. The others are functions of PromQL.
-  const others = ['gardener_inplace_cache_stale', 'last_over_time', 'absent_over_time'];
+  // The webhook registers the first itself, and its tests look for it. The others are words of Prometheus.
+  const others = ['gardener_inplace_cache_stale', 'last_over_time', 'absent_over_time', 'runbook_url'];
   const names = (page.match(/\b[a-z]+_[a-z_]*\*?/g) ?? []).filter((name) => !others.includes(name));
   expect(names).toContain('gardener_inplace_nodes');
   expect(names.filter((name) => !text.includes(`# TYPE ${name.endsWith('*') ? name.slice(0, -1) : `${name} `}`))).toEqual([]);

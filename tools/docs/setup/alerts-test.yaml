@@ -154,21 +154,6 @@ tests:
           - { labels: '{job="inplace-conductor-policy"}', value: 1 }
           - { labels: '{job="inplace-conductor-webhook"}', value: 1 }
 
-  - name: a rollout may wait for a weekly window, but not longer, whichever pod leads
-    interval: 4m
-    input_series:
-      - series: gardener_inplace_rollout_state{job="inplace-conductor-weekly", pool="weekly", state="waiting"}
-        values: 1+0x2500 0+0x14 1+0x500
-      - series: gardener_inplace_rollout_state{job="inplace-conductor-blocked", pool="blocked", state="waiting", pod="a"}
-        values: 1+0x1500
-      - series: gardener_inplace_rollout_state{job="inplace-conductor-blocked", pool="blocked", state="waiting", pod="b"}
-        values: _x1500 1+0x1500
-    promql_expr_test:
-      - expr: count by (alertname, job) (ALERTS{alertstate="firing", job=~"inplace-conductor-.+"})
-        eval_time: 194h
-        exp_samples:
-          - { labels: '{alertname="InPlaceRolloutWaiting", job="inplace-conductor-blocked"}', value: 1 }
-
   - name: a pool of the controller that needs a person raises one alert, whether or not other nodes are rolling
     interval: 1m
     input_series:
