@@ -1,87 +1,185 @@
 // The Grafana dashboard. Every kind of pool has the same metrics, so one dashboard serves them all.
+import { queries } from './dashboard-queries.js';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
-const pools = 'namespace=~"$namespace", pool=~"$pool"';
-const programs = 'namespace=~"$namespace", job=~"gardener-inplace-.+|inplace-conductor-.+"';
 
-const query = (expr: string, legendFormat = '') => ({ targets: [{ refId: 'A', datasource, expr, legendFormat }] });
+/** Each colour has one meaning in all panels. Without a fixed one, Grafana would colour series by their order. */
+const colors = { good: 'green', busy: 'blue', waiting: 'yellow', held: 'purple', bad: 'red', unknown: 'orange', plain: 'text' };
+const poolColors = { done: colors.good, rolling: colors.busy, waiting: colors.waiting, held: colors.held, stopped: colors.bad };
+const nodeColors = { updating: colors.busy, unavailable: colors.waiting, ill: colors.bad, failed: colors.bad };
 
-/** One number. It turns red from 1 on if that is bad. */
-function stat(title: string, description: string, expr: string, isBad = false) {
-  const steps = [{ color: isBad ? 'green' : 'text', value: null }, ...(isBad ? [{ color: 'red', value: 1 }] : [])];
+const fixed = (fixedColor: string) => ({ mode: 'fixed', fixedColor });
+const override = (id: 'byName' | 'byRegexp', options: string, properties: object) => ({
+  matcher: { id, options },
+  properties: Object.entries(properties).map(([key, value]: [string, unknown]) => ({ id: key, value })),
+});
+
+type Meaning = readonly [value: string | number, text: string, color: string];
+
+const mappingOf = (meanings: readonly Meaning[]) => ({
+  type: 'value',
+  options: Object.fromEntries(meanings.map(([value, text, color], index) => [value, { text, color, index }])),
+});
+const whenUnknown = { type: 'special', options: { match: 'null+nan', result: { text: 'Unknown', color: colors.unknown } } };
+const whetherRunning = mappingOf([
+  [0, 'Not running', colors.bad],
+  [1, 'Running', colors.good],
+]);
+
+/** A query over a range would show its last point, however old. */
+const now = (expr: string, format = 'time_series') => [{ refId: 'A', datasource, expr, format, instant: true, range: false }];
+const overTime = (expr: string, legendFormat: string) => [{ refId: 'A', datasource, expr, legendFormat }];
+
+function stat(title: string, description: string, expr: string, { color = colors.plain, mappings = [] as readonly object[], w = 5 }) {
+  // A zero is not green, because it counts only the pools that are reported.
+  const steps = [
+    { color: colors.plain, value: null },
+    { color, value: 1 },
+  ];
   return {
-    ...{ type: 'stat', title, description, ...query(expr), size: { w: 6, h: 4 } },
-    options: { reduceOptions: { calcs: ['last'] }, graphMode: 'none' },
-    fieldConfig: { defaults: { decimals: 0, thresholds: { mode: 'absolute', steps } }, overrides: [] },
+    type: 'stat',
+    title,
+    description,
+    size: { w, h: 4 },
+    targets: now(expr),
+    options: { reduceOptions: { calcs: ['last'] }, graphMode: 'none', colorMode: 'value' },
+    fieldConfig: {
+      defaults: {
+        decimals: 0,
+        noValue: 'Unknown',
+        color: { mode: 'thresholds' },
+        thresholds: { mode: 'absolute', steps },
+        mappings: [...mappings, whenUnknown],
+      },
+      overrides: [],
+    },
   };
 }
 
-const graph = (title: string, description: string, expr: string, legend: string, unit = 'short') => ({
-  ...{ type: 'timeseries', title, description, ...query(expr, legend), size: { w: 12, h: 8 } },
-  fieldConfig: { defaults: { unit, min: 0, custom: { lineInterpolation: 'stepAfter', fillOpacity: 15 } }, overrides: [] },
+/** A row for each series, and a column for each of these labels. */
+function table(title: string, description: string, expr: string, columns: readonly string[], stateColors: Record<string, string>) {
+  const mappings = [mappingOf(Object.entries(stateColors).map(([state, color]) => [state, state, color]))];
+  return {
+    type: 'table',
+    title,
+    description,
+    size: { w: 12, h: 7 },
+    targets: now(expr, 'table'),
+    transformations: [
+      { id: 'filterFieldsByName', options: { include: { names: columns } } },
+      { id: 'organize', options: { indexByName: Object.fromEntries(columns.map((name, index) => [name, index])) } },
+    ],
+    fieldConfig: {
+      defaults: { color: fixed(colors.plain) },
+      overrides: [override('byName', 'state', { mappings, 'custom.cellOptions': { type: 'color-text' } })],
+    },
+  };
+}
+
+const timeline = (title: string, description: string, expr: string, legend: string, mapping: object) => ({
+  type: 'state-timeline',
+  title,
+  description,
+  size: { w: 12, h: 7 },
+  targets: overTime(expr, legend),
+  fieldConfig: { defaults: { color: fixed(colors.unknown), mappings: [mapping] }, overrides: [] },
 });
 
-const states = { done: 'green', rolling: 'blue', waiting: 'yellow', held: 'purple', stopped: 'red' };
-const stateNumbers = Object.keys(states).map(
-  (state, at) => `${at + 1} * (gardener_inplace_rollout_state{${pools}, state="${state}"} == 1)`,
-);
-const mapping = Object.fromEntries(Object.entries(states).map(([text, color], index) => [index + 1, { text, color, index }]));
-const nodes = (more = ''): string => `max by (namespace, pool, phase) (gardener_inplace_nodes{${pools}${more}})`;
+/** @param seriesColors by a pattern for the series' name. Other series get `others`. */
+function graph(title: string, description: string, targets: object, unit: string, others: string, seriesColors = {}) {
+  return {
+    type: 'timeseries',
+    title,
+    description,
+    size: { w: 12, h: 7 },
+    targets,
+    options: { tooltip: { mode: 'multi' } },
+    fieldConfig: {
+      defaults: { unit, min: 0, color: fixed(others), custom: { lineInterpolation: 'stepAfter', fillOpacity: 15 } },
+      overrides: Object.entries<string>(seriesColors).map(([pattern, color]) => override('byRegexp', pattern, { color: fixed(color) })),
+    },
+  };
+}
+
+const nodeColumns = ['node', 'state', 'reason', 'pool', 'namespace'];
+const explainNode = 'Run kubectl inplace explain NODE.';
 
 const panels = [
-  stat(
-    'Pools that need a person',
-    'Run kubectl inplace status.',
-    `sum(max by (namespace, pool) (gardener_inplace_rollout_needs_person{${pools}}))`,
-    true,
+  stat('Controller', 'Whether every controller and conductor of the last day is running.', queries.allRunning, {
+    mappings: [whetherRunning],
+    w: 4,
+  }),
+  stat('Pools that need a person', 'Run kubectl inplace status.', queries.needingPerson, { color: colors.bad }),
+  stat('Failed nodes', explainNode, queries.nodesIn('failed'), { color: colors.bad }),
+  stat('Nodes being updated', 'From their selection until they are back and well.', queries.nodesIn('updating'), { color: colors.busy }),
+  stat('Nodes waiting', 'They need an update, and have not started.', queries.nodesIn('waiting'), { color: colors.waiting }),
+  table(
+    'Progress of each pool',
+    'The reason says why no further node starts. A pool that no program reports has no row.',
+    queries.progress,
+    ['pool', 'updated', 'state', 'reason', 'namespace'],
+    poolColors,
   ),
-  stat('Failed nodes', 'Run kubectl inplace explain NODE.', `sum(${nodes(', phase="Failed"')})`, true),
-  stat('Nodes being updated', 'From their selection to their release.', `sum(${nodes(', phase!~"Idle|Candidate|Failed"')})`),
-  stat('Nodes waiting', 'They need an update, and have not started.', `sum(${nodes(', phase="Candidate"')})`),
-  {
-    ...{
-      type: 'state-timeline',
-      title: 'State of each pool',
-      description: 'A gap means that no program reports on the pool.',
-      size: { w: 24, h: 7 },
-    },
-    ...query(`max by (namespace, pool) (${stateNumbers.join(' or ')})`, '{{pool}}'),
-    fieldConfig: { defaults: { color: { mode: 'fixed' }, mappings: [{ type: 'value', options: mapping }] }, overrides: [] },
-  },
-  graph('Nodes by phase', 'Without those that are up to date.', `${nodes(', phase!="Idle"')} > 0`, '{{pool}} {{phase}}'),
-  graph(
-    'Checks and hooks',
-    'Calls by their result.',
-    `sum by (pool, name, result) (rate(gardener_inplace_calls_total{${pools}}[$__rate_interval])) * 60`,
-    '{{pool}} {{name}} {{result}}',
-    'opm',
+  table('What needs a person', `${explainNode} A row without a node is about its pool.`, queries.problems, nodeColumns, nodeColors),
+  table('Unavailable nodes', 'They are being updated, are cordoned or are not ready.', queries.unavailable, nodeColumns, nodeColors),
+  graph('Nodes by phase', 'Without those that are up to date.', overTime(queries.phases, '{{phase}}'), 'short', colors.busy, {
+    '/^(Candidate|Selected)$/': colors.waiting,
+    '/^Failed$/': colors.bad,
+  }),
+  timeline(
+    'State of each pool',
+    'A gap means that no program reports the pool.',
+    queries.stateNumbers(Object.keys(poolColors)),
+    '{{pool}}',
+    mappingOf(Object.entries(poolColors).map(([state, color], at) => [at + 1, state, color])),
   ),
+  timeline(
+    'Controllers and conductors',
+    'A change of leader can leave a short gap.',
+    queries.running,
+    '{{namespace}} {{job}}',
+    whetherRunning,
+  ),
+  graph('Checks and hooks', 'Calls by their result.', overTime(queries.calls, '{{pool}} {{name}} {{result}}'), 'opm', colors.plain, {
+    '/.* success$/': colors.good,
+    '/.* failure$/': colors.bad,
+  }),
   graph(
     'Requests to the API server',
     'Conflicts (409) are normal.',
-    `sum by (job, code) (rate(rest_client_requests_total{${programs}}[$__rate_interval]))`,
-    '{{job}} {{code}}',
+    overTime(queries.requests, '{{job}} {{code}}'),
     'reqps',
+    colors.plain,
+    {
+      '/.* 2\\d\\d$/': colors.good,
+      '/.* (401|403|5\\d\\d|<error>)$/': colors.bad,
+    },
   ),
-  graph(
-    'Memory',
-    'Of the largest pod of each program. Compare it with the request and the limit.',
-    `max by (job) (process_resident_memory_bytes{${programs}})`,
-    '{{job}}',
-    'bytes',
-  ),
+  graph('Memory', 'Of the largest pod of each program.', overTime(queries.memory, '{{job}}'), 'bytes', colors.plain),
 ];
 
 const variable = (name: string) => ({
-  ...{ name, type: 'query', datasource, query: `label_values(gardener_inplace_rollout_state, ${name})`, refresh: 2, sort: 1 },
-  ...{ multi: true, includeAll: true, allValue: '.*', current: { text: 'All', value: '$__all' } },
+  name,
+  type: 'query',
+  datasource,
+  query: `label_values(gardener_inplace_rollout_state, ${name})`,
+  refresh: 2,
+  sort: 1,
+  multi: true,
+  includeAll: true,
+  allValue: '.*',
+  current: { text: 'All', value: '$__all' },
 });
 
 let [x, y] = [0, 0];
 
 export const dashboard = {
-  ...{ uid: 'gardener-inplace', title: 'In-place updates', tags: ['kubernetes', 'gardener-inplace'], schemaVersion: 39 },
-  ...{ time: { from: 'now-24h', to: 'now' }, refresh: '1m' },
+  uid: 'gardener-inplace',
+  title: 'In-place updates',
+  tags: ['kubernetes', 'gardener-inplace'],
+  schemaVersion: 39,
+  time: { from: 'now-24h', to: 'now' },
+  refresh: '1m',
   templating: { list: [{ name: 'datasource', type: 'datasource', query: 'prometheus' }, variable('namespace'), variable('pool')] },
   panels: panels.map(({ size, ...panel }, index) => {
     const gridPos = { x, y, ...size };

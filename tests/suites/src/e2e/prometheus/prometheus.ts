@@ -10,12 +10,21 @@ import { freePorts, retryTakenPorts } from '@gardener-inplace-tests/cluster/cont
 import { Unavailable } from '../../checks/check.js';
 import { run } from '../real-node/parts/run.js';
 
+/** With its annotations as they are sent. */
+export interface Alert {
+  readonly state: 'pending' | 'firing';
+  readonly labels: Readonly<Record<string, string>>;
+  readonly annotations: Readonly<Record<string, string>>;
+}
+
 /** A Prometheus behind basic authentication. Its alert `StorageDegraded` fires for each node that `degraded` holds. */
 export interface Prometheus {
   readonly url: string;
   readonly degraded: Set<string>;
   /** The result of an instant query. */
   query(text: string): Promise<readonly unknown[]>;
+  /** The alerts that fire. */
+  alerts(): Promise<readonly Alert[]>;
   stop(): Promise<void>;
 }
 
@@ -85,6 +94,11 @@ export async function startPrometheus(program: string, folder: string, { groups 
         const response = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`, { headers });
         if (!response.ok) throw new Error(`${query}: ${await response.text()}`);
         return ((await response.json()) as { readonly data: { readonly result: readonly unknown[] } }).data.result;
+      },
+      async alerts() {
+        const response = await fetch(`http://${address}/api/v1/alerts`, { headers });
+        const { data } = (await response.json()) as { readonly data: { readonly alerts: readonly Alert[] } };
+        return data.alerts.filter(({ state }) => state === 'firing');
       },
       async stop() {
         child.kill('SIGKILL');
