@@ -1,5 +1,9 @@
 # The chart under Flux, with alerts and a dashboard for kube-prometheus-stack.
 # It expects your copy of this repository under vendor/gardener-inplace in the Git repository that Flux follows.
+#
+# To remove it, delete the pools in one commit and the chart in a later one, so that the controller can give the nodes back.
+# If both went together, cordons and taints stay. Check any host that has failed, wait for running updates, and clear them with:
+#   kubectl inplace release --failed $(kubectl get nodes -o name -l '!worker.gardener.cloud/pool')
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -22,7 +26,11 @@ spec:
     image: { repository: registry.example/gardener-inplace, tag: 0.1.0 }
     # kube-prometheus-stack reads only objects with the name of its own release.
     podMonitor: { enabled: true, labels: { release: kube-prometheus-stack } }
-    prometheusRule: { enabled: true, labels: { release: kube-prometheus-stack } }
+    prometheusRule:
+      enabled: true
+      labels: { release: kube-prometheus-stack }
+      # Where your Git host shows your copy of the runbooks.
+      runbookUrl: https://git.example/platform/blob/main/vendor/gardener-inplace/docs/monitor.md
     grafanaDashboard: { enabled: true }
 ---
 # The pools need the chart's CRD, so they come separately, and are tried until it is there.

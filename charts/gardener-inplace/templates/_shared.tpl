@@ -42,10 +42,10 @@ imagePullPolicy: {{ . }}
 {{- toYaml (merge (dict "app.kubernetes.io/name" .name) (.labels | default dict) (.root.Values.commonLabels | default dict) $standard) }}
 {{- end }}
 
-{{/* Takes the same, and annotations. */}}
+{{/* Takes the same, and annotations. A namespace replaces that of the release. */}}
 {{- define "gardener-inplace.metadata" -}}
 name: {{ .name }}
-namespace: {{ .root.Release.Namespace | quote }}
+namespace: {{ .namespace | default .root.Release.Namespace | quote }}
 labels:
   {{- include "gardener-inplace.labels" . | nindent 2 }}
 {{- with .annotations }}

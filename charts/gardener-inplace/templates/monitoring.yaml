@@ -14,7 +14,9 @@ spec:
       - { key: app.kubernetes.io/name, operator: In, values: [gardener-inplace-controller, gardener-inplace-admission] }
   podMetricsEndpoints:
     - port: probes
-      {{- include "gardener-inplace.fields" (dict "values" $monitor "keys" (list "interval")) | indent 6 }}
+      # The label node names the node that is updated, even if a relabeling gives the pod's own node that name.
+      honorLabels: true
+      {{- include "gardener-inplace.fields" (dict "values" $monitor "keys" (list "interval" "relabelings" "metricRelabelings")) | indent 6 }}
 {{- end }}
 {{- $rule := .Values.prometheusRule | default dict }}
 {{- if $rule.enabled }}
@@ -28,6 +30,12 @@ spec:
   groups:
     {{- range (.Files.Get "files/alerts.generated.yaml" | fromYaml).groups }}
     {{- if has .name $wanted }}
+    {{- range $alert := .rules }}
+    {{- $_ := set $alert "labels" (mergeOverwrite $alert.labels ($rule.alertLabels | default dict)) }}
+    {{- with $rule.runbookUrl }}
+    {{- $_ := set $alert.annotations "runbook_url" (print . (regexFind "#.*" $alert.annotations.runbook_url)) }}
+    {{- end }}
+    {{- end }}
     {{- toYaml (list .) | nindent 4 }}
     {{- end }}
     {{- end }}
@@ -39,7 +47,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  {{- include "gardener-inplace.metadata" (merge (dict "name" "gardener-inplace-dashboard" "labels" $labels) (pick $dashboard "annotations") $about) | nindent 2 }}
+  {{- include "gardener-inplace.metadata" (merge (dict "name" "gardener-inplace-dashboard" "labels" $labels) (pick $dashboard "annotations" "namespace") $about) | nindent 2 }}
 data:
   gardener-inplace.json: {{ .Files.Get "files/dashboard.generated.json" | fromJson | toJson | quote }}
 {{- end }}

@@ -45,6 +45,7 @@ async function printed(...args: string[]): Promise<string> {
   return `${text}\n---\n`;
 }
 
+const crd = 'CustomResourceDefinition inplacepools.inplace.gardener.cloud';
 const mark = { marker: 'yes' };
 
 /** A value of each program, and what it leaves in the program's workload. */
@@ -74,7 +75,7 @@ const ofChart: readonly (readonly [values: object, object: string, text: string]
   [{ controller: { resources: { limits: null }, config: null } }, workloads.controller, '"resources":{"requests"'],
   [{ agent: { affinity: { nodeAffinity: null } } }, workloads.agent, 'DoesNotExist'],
   [{ commonLabels: mark }, 'ClusterRole admission:in-place-pools', '"marker":"yes"'],
-  [{}, 'CustomResourceDefinition inplacepools.inplace.gardener.cloud', '"app.kubernetes.io/instance":"inplace"'],
+  [{}, crd, '"app.kubernetes.io/instance":"inplace"'],
   [
     {
       agent: {
@@ -94,13 +95,29 @@ const ofChart: readonly (readonly [values: object, object: string, text: string]
   [{ podMonitor: { enabled: true, labels: mark } }, 'PodMonitor gardener-inplace', '"marker":"yes"'],
   [{ prometheusRule: { enabled: true } }, 'PrometheusRule gardener-inplace', '{{ $labels.pool }}'],
   [{ grafanaDashboard: { enabled: true } }, 'ConfigMap dashboard', '"grafana_dashboard":"1"'],
+  [{ grafanaDashboard: { enabled: true, namespace: 'grafana' } }, 'ConfigMap dashboard in grafana', '"grafana_dashboard":"1"'],
+  [{ podMonitor: { enabled: true, relabelings: [mark] } }, 'PodMonitor gardener-inplace', '"relabelings":[{"marker":"yes"}]'],
+  [{ podMonitor: { enabled: true, metricRelabelings: [mark] } }, 'PodMonitor gardener-inplace', '"metricRelabelings":[{"marker":"yes"}]'],
+  [{ crd: null }, crd, '"kind":"InPlacePool"'],
 ];
+
+interface Rule {
+  readonly alert: string;
+  readonly annotations: object;
+}
+
+interface Groups {
+  readonly groups: readonly { readonly rules: readonly Rule[] }[];
+}
+
+const rulesIn = ({ groups }: Groups): readonly Rule[] => groups.flatMap(({ rules }) => rules);
 
 const refused = [
   { hostNetwok: true },
   { apiServer: 'http://192.0.2.1' },
   { agent: { config: { nodeName: 'a' } } },
   { controller: { resources: { limit: {} } } },
+  { prometheusRule: { runbookUrl: 'monitor.md' } },
   { image: '' },
   { image: { tag: 'v1' } },
   { image: { repository, tag: 2 } },
@@ -157,6 +174,33 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
     for (const [values, text] of usual) problems.push(...(await lacks({ [program]: values }, object, text)));
   for (const row of ofChart) problems.push(...(await lacks(...row)));
   yield { title: 'the usual values reach their objects', problems };
+
+  const withoutCrd = [...objectsIn(await render({ crd: { enabled: false } })).keys()];
+  const others = [...objectsIn(plain).keys()].filter((key) => key !== crd);
+  yield {
+    title: 'the CRD can be left out, and nothing else goes',
+    problems: unless(isDeepStrictEqual(withoutCrd, others), withoutCrd.join()),
+  };
+
+  const alertsOf = async (values: object): Promise<readonly Rule[]> => {
+    const objects = objectsIn(await render({ prometheusRule: { enabled: true, ...values } }));
+    return rulesIn((objects.get('PrometheusRule gardener-inplace') as { readonly spec: Groups }).spec);
+  };
+  const shipped = rulesIn(parse(await readFile(inRepository('examples/alerts.yaml'), 'utf8')) as Groups);
+  const ofPools = shipped.filter(({ alert }) => !alert.startsWith('InPlaceConductor'));
+  const [alertLabels, runbookUrl] = [{ team: 'a', severity: 'critical' }, 'https://git.example/monitor.md'];
+  const adapted = ofPools.map((rule) => ({
+    ...rule,
+    labels: alertLabels,
+    annotations: { ...rule.annotations, runbook_url: `${runbookUrl}#${rule.alert.toLowerCase()}` },
+  }));
+  yield {
+    title: 'the alerts are those of examples/alerts.yaml, with the labels and the address of the values',
+    problems: [
+      ...unless(isDeepStrictEqual(await alertsOf({}), ofPools), 'they differ with the defaults'),
+      ...unless(isDeepStrictEqual(await alertsOf({ alertLabels, runbookUrl }), adapted), 'they differ with values'),
+    ],
+  };
 
   const [, release] = parseAllDocuments(await readFile(inRepository('examples/flux.yaml'), 'utf8'));
   const ofFlux = (release?.toJS() as { readonly spec: { readonly values: object } } | undefined)?.spec.values ?? {};

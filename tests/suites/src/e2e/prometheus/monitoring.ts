@@ -1,12 +1,12 @@
 // The shipped alerts and dashboard under a real Prometheus, which scrapes the real programs of every kind of pool in two playgrounds.
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startPlayground } from '@gardener-inplace-examples/playground';
 import { programOf, technicalID } from '@gardener-inplace-tests/cluster';
 import { freePorts } from '@gardener-inplace-tests/cluster/control-plane';
-import { resources } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import { createKubeClient } from '@gardener-inplace/kube-runtime';
 import { parse } from 'yaml';
@@ -14,6 +14,7 @@ import type { Check, Story, StoryContext } from '../../checks/check.js';
 import { eventually, unless } from '../../checks/eventually.js';
 import { inRepository } from '../chart/charts.js';
 import { run } from '../real-node/parts/run.js';
+import { readDashboard } from './dashboard.js';
 import { providePrometheus, startPrometheus } from './prometheus.js';
 
 interface Group {
@@ -22,6 +23,12 @@ interface Group {
 
 const limitSeconds = 120;
 const [machines, conducted, plain] = [`${technicalID}/gpu`, 'gpu', 'reboot'];
+
+const adviceOnRemoval = ['charts/gardener-inplace/templates/NOTES.txt', 'examples/flux.yaml'];
+
+/** The arguments of each line that is a command of the plugin. */
+const argumentsIn = (text: string): readonly (readonly string[])[] =>
+  [...text.matchAll(/^ *kubectl inplace (.+)$/gm)].map(([, args = '']) => args.split(' '));
 
 /** A minute of an alert's `for` takes two seconds. Ten more allow for the first scrape. */
 const quickened = (groups: readonly Group[]): readonly Group[] =>
@@ -40,8 +47,10 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
   await undo.add(() => client.close());
   const env = { ...process.env, KUBECONFIG: join(folder, `${inPlacePool}.kubeconfig`) };
   await writeFile(env.KUBECONFIG, playground.kubeconfig);
+  const children: ChildProcess[] = [];
   return {
     client,
+    stopPrograms: (): void => children.forEach((child) => child.kill('SIGKILL')),
     url: playground.cluster.url,
     inplace: (...args: string[]) => run(process.execPath, [programOf('cli'), ...args], env),
     installKernel: (version: string) => run(process.execPath, [inRepository('examples/playground/dist/install-kernel.js'), version], env),
@@ -55,6 +64,7 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
       const [[probePort], file] = [await freePorts(1), join(folder, `${job}-${namespace}.json`)];
       await writeFile(file, JSON.stringify({ ...config, probePort }));
       const child = spawn(process.execPath, [programOf(program), ...args, config ? file : String(probePort)], { env, stdio: 'ignore' });
+      children.push(child);
       await undo.add(() => void child.kill('SIGKILL'));
       return { targets: [`127.0.0.1:${probePort}`], labels: { job, namespace } };
     },
@@ -65,7 +75,7 @@ export const monitoring: Story = async function* (context) {
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-monitoring-'));
   await context.undo.add(() => rm(folder, { recursive: true, force: true }));
   const { groups } = parse(await readFile(inRepository('examples/alerts.yaml'), 'utf8')) as { readonly groups: readonly Group[] };
-  const dashboard = await readFile(inRepository('charts/gardener-inplace/files/dashboard.generated.json'), 'utf8');
+  const dashboard = await readDashboard();
   const [shoot, hosts] = [await startCluster(false, folder, context), await startCluster(true, folder, context)];
   await shoot.inplace('hold', 'gpu-3');
   await writeFile(join(folder, 'policy.json'), JSON.stringify({ checks: [{ name: 'up', url: `${hosts.url}/version` }] }));
@@ -112,13 +122,24 @@ export const monitoring: Story = async function* (context) {
   yield await answer('it rolls', wasIn(plain, 'rolling'));
   const idle = (pool: string, count: number): string => `gardener_inplace_nodes{pool="${pool}", phase="Idle"} == ${count}`;
   yield await answer('the nodes of all three kinds of pool are updated', idle(plain, 4), idle(machines, 2), idle(conducted, 2));
-  const panels = [...dashboard.matchAll(/"expr": (".*")/g)].map(([, text]) =>
-    (JSON.parse(text!) as string).replaceAll(/\$(namespace|pool)/g, '.*').replaceAll('$__rate_interval', '1m'),
+  const shows = (title: string, panel: string, columns: readonly string[], expected: readonly string[]): Promise<Check> =>
+    eventually(
+      title,
+      async () => {
+        const rows = await dashboard.rowsOf(prometheus, panel, columns);
+        return { problems: unless(rows.join() === expected.join(), `${panel} shows ${JSON.stringify(rows)}`) };
+      },
+      limitSeconds,
+      1000,
+    );
+  yield await shows('the dashboard shows that the controllers run', 'Controller', ['value'], ['1']);
+  yield await shows(
+    'it shows how far each pool is',
+    'Progress of each pool',
+    ['pool', 'updated', 'state'],
+    [`${conducted} 2 of 3 held`, `${plain} 4 of 4 done`, `${machines} 2 of 3 held`, `${technicalID}/workers 12 of 12 done`],
   );
-  yield {
-    ...(await answer('every panel of the dashboard has had data', ...panels.map((each) => `count_over_time((${each})[10m:1s])`))),
-    figures: `${panels.length} queries`,
-  };
+  yield await shows('it calls for nobody', 'What needs a person', ['pool'], []);
   const expressions = groups.flatMap(({ rules }) => rules.map(({ expr }) => expr));
   const errors = await Promise.all(expressions.map((each) => prometheus.query(each).then(() => [], String)));
   yield { title: 'every alert can be evaluated', problems: errors.flat(), figures: `${expressions.length} queries` };
@@ -132,11 +153,49 @@ export const monitoring: Story = async function* (context) {
     { type: 'merge', body: { metadata: { labels: { 'playground/broken': 'true' } } } },
   );
   await shoot.inplace('release', 'gpu-3');
-  const firing = (alert: string, pool: string): string => `ALERTS{alertstate="firing", alertname=~"${alert}", pool="${pool}"}`;
-  for (const pool of [plain, machines, conducted])
-    yield await answer(
-      `alerts fire once ${pool} is stuck`,
-      firing('InPlaceNodeFailed', pool),
-      firing('InPlaceRollout(Stopped|NeedsPerson)', pool),
-    );
+  const failed = [`${conducted} gpu-3 FAILED`, `${plain} metal-1 FAILED`, `${machines} gpu-3 FAILED`];
+  yield await shows('the dashboard names the failed nodes', 'What needs a person', ['pool', 'node', 'reason'], failed);
+  const ofPools = async () => (await prometheus.alerts()).filter(({ labels }) => labels['pool'] !== undefined);
+  const named = async (): Promise<{ problems: readonly string[] }> => {
+    const found = (await ofPools()).map(({ labels: { pool, node, reason } }) => `${pool} ${node} ${reason}`).sort();
+    return { problems: unless(found.join() === failed.join(), JSON.stringify(found)) };
+  };
+  yield await eventually('each kind of pool raises one alert, which names its node', named, limitSeconds, 1000);
+  yield {
+    ...(await answer(
+      'every panel of the dashboard has had data',
+      ...dashboard.queries.map((each) => `count_over_time((${each})[10m:1s])`),
+    )),
+    figures: `${dashboard.queries.length} queries`,
+  };
+
+  const refusals: string[] = [];
+  for (const { labels, annotations } of await ofPools()) {
+    const cluster = labels['pool'] === plain ? hosts : shoot;
+    const commands = argumentsIn(annotations['description'] ?? '');
+    refusals.push(...unless(commands.length === 2, `no explain and retry in ${annotations['description']}`));
+    for (const args of commands) {
+      const flags = args[0] === 'retry' ? ['--dry-run=server'] : [];
+      await cluster.inplace(...args, ...flags).catch((error: unknown) => refusals.push(String(error)));
+    }
+  }
+  yield { title: 'the commands of each alert can be pasted', problems: refusals };
+
+  hosts.stopPrograms();
+  yield await shows('the dashboard shows that one controller is gone', 'Controller', ['value'], ['0']);
+  shoot.stopPrograms();
+  yield await shows('without a controller, the number of failed nodes is unknown', 'Failed nodes', ['value'], []);
+  yield { title: 'the alerts go on firing', ...(await named()) };
+
+  const nodes = async () => (await hosts.client.list<Node>(resources.nodes, { labelSelector: `!${marks.pool}` })).items;
+  const closed = async () => (await nodes()).filter(({ spec }) => spec?.unschedulable === true || (spec?.taints ?? []).length > 0);
+  await hosts.client.delete(resources.inPlacePools, { name: plain });
+  yield { title: 'removing controller and pool together leaves cordons and taints', problems: unless((await closed()).length > 1, 'no') };
+  const texts = await Promise.all(adviceOnRemoval.map((path) => readFile(inRepository(path), 'utf8')));
+  const command = `kubectl inplace release --failed $(kubectl get nodes -o name -l '!${marks.pool}')`;
+  await hosts.inplace('release', '--failed', ...(await nodes()).map(({ metadata }) => `node/${metadata?.name}`));
+  yield {
+    title: 'the command in the notes of the chart and in the Flux example clears them',
+    problems: [...texts.flatMap((text) => unless(text.includes(command), text)), ...(await closed()).map((node) => JSON.stringify(node))],
+  };
 };
