@@ -1,5 +1,6 @@
-import { commandToken, readArguments, refuseUnknownFlags, withSuggestedValue } from './command-line/arguments.js';
+import { commandToken, readArguments, refuseUnknownFlags, withDryRunMode, withSuggestedValue } from './command-line/arguments.js';
 import { commandNamed } from './command-line/command.js';
+import { withPlainNames } from './command-line/names.js';
 import { commands } from './commands.js';
 import { configProblems } from './problem/config-problems.js';
 import { explainFailure } from './problem/explain-failure.js';
@@ -28,12 +29,13 @@ export async function run(argv: readonly string[], options: RunOptions): Promise
   }
 }
 
-async function dispatch(words: readonly string[], options: RunOptions): Promise<number> {
-  if (words[0] === '__complete') {
+async function dispatch(typed: readonly string[], options: RunOptions): Promise<number> {
+  if (typed[0] === '__complete') {
     const { completions } = await import('./help/complete.js');
-    options.stdout.write(await completions(words.slice(1), commands, options));
+    options.stdout.write(await completions(typed.slice(1), commands, options));
     return 0;
   }
+  const words = withDryRunMode(typed);
   const { value: name, index = words.length } = commandToken(words) ?? {};
   const before = words.slice(0, index);
   refuseUnknownFlags(before);
@@ -55,7 +57,8 @@ async function dispatch(words: readonly string[], options: RunOptions): Promise<
     options.stderr.write(`warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}\n`);
   const { execute } = await command.load();
   try {
-    return (await execute({ ...options, command: name, positionals, flags }, commands)) ?? 0;
+    const call = await withPlainNames({ ...options, command: name, positionals, flags }, command);
+    return (await execute(call, commands)) ?? 0;
   } catch (error) {
     throw withSuggestedValue(error, command, flags);
   }

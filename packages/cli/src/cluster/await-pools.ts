@@ -2,7 +2,7 @@
 import { listed } from '@gardener-inplace/api/helpers';
 import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
-import type { Call } from '../command-line/command.js';
+import type { Call, Name } from '../command-line/command.js';
 import { reportPools, stateOf } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { knownPools, type LoadedPools, narrowPools, type NeededPods } from '../pools/find-pool.js';
@@ -31,7 +31,7 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
       let progress: string;
       try {
         loaded = await readVisiblePools(cluster, needed);
-        const pools = reportPools(awaited(loaded, call.positionals[0]), policy, cluster.now());
+        const pools = reportPools(awaited(loaded, call.names?.[0]), policy, cluster.now());
         const problem = needOfPerson(pools);
         if (problem !== undefined || pools.every(isSettled)) return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
         progress = listed(pools.filter((pool) => !isSettled(pool)).map(progressOf));
@@ -52,9 +52,10 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
 }
 
 /** A pool that is not found may be the one whose Lease cannot be read. */
-function awaited(loaded: LoadedPools, name: string | undefined): LoadedPools {
+function awaited(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
+  const name = wanted?.name;
   const [skipped] = loaded.unreadable;
-  if (name === undefined || skipped === undefined || loaded.pools.some((pool) => pool.name === name)) return narrowPools(loaded, name);
+  if (name === undefined || skipped === undefined || loaded.pools.some((pool) => pool.name === name)) return narrowPools(loaded, wanted);
   const detail = `no pool that can be read has this name, and ${skipped}`;
   throw new Problem('STATE_UNKNOWN', { where: `pool ${name}`, detail, help: "check the name, or restart that pool's program" });
 }

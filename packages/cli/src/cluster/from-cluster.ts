@@ -1,7 +1,8 @@
-import { type Node, type Pod, resources } from '@gardener-inplace/api';
+import { type Machine, type MachineDeployment, type MachineSet, type Node, type Pod, resources } from '@gardener-inplace/api';
 import type { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
+import type { MachineObjects } from '../pools/machine-names.js';
 import { withCluster } from './cluster.js';
 import { withLister } from './lists.js';
 import { readLeaders } from './pool-facts.js';
@@ -17,6 +18,20 @@ export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise
 /** Who works on the pools of the namespace that the flags name. */
 export const leadersFromCluster = (call: Call): Promise<ReturnType<typeof leadersOf>> =>
   withCluster(call, async (cluster) => (cluster.namespace === undefined ? {} : readLeaders(cluster, cluster.namespace)));
+
+/** The machine objects of the namespace that the flags name. */
+export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
+  withCluster(call, (cluster) =>
+    withLister(cluster, call.stderr, async (list) => {
+      const { control, namespace } = cluster;
+      const [deployments, machineSets, machines] = await Promise.all([
+        list<MachineDeployment>(control, resources.machineDeployments, { namespace }),
+        list<MachineSet>(control, resources.machineSets, { namespace }),
+        list<Machine>(control, resources.machines, { namespace }),
+      ]);
+      return { deployments, machineSets, machines };
+    }),
+  );
 
 /** Nodes of that cluster, and its pods where they are wanted. */
 export const nodesFromCluster = (

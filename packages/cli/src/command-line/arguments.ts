@@ -58,6 +58,13 @@ export function tokensOf(words: readonly string[], command?: Command): readonly 
   });
 }
 
+/** As in kubectl, `--dry-run` without a mode means `client`. */
+export function withDryRunMode(words: readonly string[]): readonly string[] {
+  const end = words.includes('--') ? words.indexOf('--') : words.length;
+  const hasMode = (index: number): boolean => flagValues(undefined, 'dry-run').includes(words[index + 1] ?? '');
+  return words.map((word, index) => (word === '--dry-run' && index < end && !hasMode(index) ? '--dry-run=client' : word));
+}
+
 /** The first word that is neither a flag nor its value. */
 export const commandToken = (words: readonly string[]): Token | undefined => tokensOf(words).find(({ flag }) => flag === undefined);
 

@@ -3,10 +3,22 @@ import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import type { RunOptions } from '../run-options.js';
 
+/** An argument, without the kind or namespace that was typed before it. */
+export interface Name {
+  readonly name: string;
+  readonly kind?: 'node' | 'machine' | PoolKind | 'pool' | 'machineset' | 'shoot' | 'cloudprofile' | 'namespacedcloudprofile';
+  readonly namespace?: string;
+}
+
+/** The kind of object that describes a pool. */
+export type PoolKind = 'inplacepool' | 'lease' | 'machinedeployment';
+
 /** One call of a command. */
 export interface Call extends RunOptions {
   readonly command: string;
   readonly positionals: readonly string[];
+  /** The positionals, each with what was typed before it. */
+  readonly names?: readonly Name[];
   readonly flags: FlagValues;
 }
 

@@ -13,7 +13,7 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { knownPools, refuseStranded } from '../pools/find-pool.js';
+import { knownPools, refuseStranded, withoutNamesakes } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -25,7 +25,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
-  const loaded = await loadPools(call, { about: 'reports', subject });
+  const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject }), call.names?.[0]);
   const pools = reportPools(loaded, policy, nowOf(call));
   const answer = answerOf(subject, pools);
   if (answer === undefined) {
@@ -44,7 +44,7 @@ export async function execute(call: Call): Promise<void> {
 
 function subjectOf({ positionals }: Call): string {
   const [subject] = positionals;
-  if (subject !== undefined) return subject.replace(/^(nodes?|pools?)\//, '');
+  if (subject !== undefined) return subject;
   throw new Problem('USAGE', {
     where: 'kubectl inplace explain',
     detail: 'specify exactly one node or pool',

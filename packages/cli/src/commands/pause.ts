@@ -1,6 +1,6 @@
 import { withCluster } from '../cluster/cluster.js';
 import { readPools } from '../cluster/read-pools.js';
-import type { Call } from '../command-line/command.js';
+import type { Call, Name } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { onlyPool } from '../pools/find-pool.js';
 import type { Pool } from '../pools/pool.js';
@@ -13,7 +13,7 @@ import { exitCodeFor } from '../steering/unchanged.js';
 /** Pauses or resumes pools: what has begun finishes, nothing new is begun while paused. */
 export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
-  const names = call.positionals;
+  const { names = [] } = call;
   if (names.length === 0)
     throw new Problem('USAGE', {
       where: `kubectl inplace ${call.command}`,
@@ -21,7 +21,7 @@ export async function execute(call: Call): Promise<number> {
       help: `see kubectl inplace ${call.command} --help`,
     });
   return withCluster(call, async (cluster) => {
-    const loaded = await readPools(cluster, 'none', names);
+    const loaded = await readPools(cluster, 'none', call.positionals);
     const pools = loaded.pools.filter((pool) => 'pause' in pool);
     const chosen = [...new Set(names.flatMap((name) => poolsNamed(call, pools, name)))].map((pool) => pool.pause!());
     if (dryRun !== 'client') await requirePauseRights(cluster, chosen);
@@ -32,13 +32,10 @@ export async function execute(call: Call): Promise<number> {
 }
 
 /** If an InPlacePool shares its name, the name means the other pool. */
-function poolsNamed({ stderr }: Call, pools: readonly Pool[], name: string): readonly Pool[] {
-  const [, plainName] = /^inplacepools?\/(.+)/.exec(name) ?? [];
-  const withoutNamespace = pools.filter(({ namespace }) => namespace === '');
-  if (plainName !== undefined) return onlyPool(withoutNamespace, plainName);
-  const found = onlyPool(pools, name);
-  const others = found.filter((pool) => !withoutNamespace.includes(pool));
+function poolsNamed({ stderr }: Call, pools: readonly Pool[], wanted: Name): readonly Pool[] {
+  const found = onlyPool(pools, wanted);
+  const others = found.filter(({ kind }) => kind !== 'inplacepool');
   if (others.length === 0 || others.length === found.length) return found;
-  writeLine(stderr, `note: skipping the InPlacePool of the same name; name it as inplacepool/${name}`);
+  writeLine(stderr, `note: skipping the InPlacePool of the same name; name it as inplacepool/${wanted.name}`);
   return others;
 }

@@ -16,7 +16,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const policy = await readPolicy(call);
   const now = nowOf(call);
-  const loaded = narrowPools(await poolsOf(call), call.positionals[0]);
+  const loaded = narrowPools(await poolsOf(call), call.names?.[0]);
   tellUnknowns(call, loaded);
   const plans = loaded.pools.map((pool) => {
     const { decisions, leader, nodes } = pool.plan!(call, policy, now);

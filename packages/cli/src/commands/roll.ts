@@ -10,7 +10,15 @@ import { isPoolName } from '../conductor/access.js';
 import { refuseCommands, warnOfDroppedCalls, warnOfUnknownCalls, withoutCalls } from '../conductor/calls.js';
 import { type Probes, withEvents, withProbes } from '../conductor/deployment.js';
 import { drainPolicyOf, type ObjectsOf, Reporter } from '../conductor/reporter.js';
-import { outlastRestart, readLease, refuseOtherKinds, requireManual, requireRights, throwWithAdvice } from '../conductor/start.js';
+import {
+  outlastRestart,
+  readLease,
+  refuseOtherKinds,
+  requireManual,
+  requireRights,
+  rolledByOthers,
+  throwWithAdvice,
+} from '../conductor/start.js';
 import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
 import { detailOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
@@ -130,10 +138,12 @@ async function requireRollable(call: Call, cluster: Cluster, pool: string, plan:
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
 
-function poolOf({ positionals }: Call): string {
-  const [pool] = positionals;
+function poolOf({ names = [] }: Call): string {
+  const { name: pool, kind } = names[0] ?? {};
   if (pool === undefined) throw usage('exactly one pool is required', 'kubectl inplace status lists the pools');
   if (!isPoolName(pool)) throw usage(`${JSON.stringify(pool)} is not a valid pool name`, 'kubectl inplace status lists the pools');
+  // A pool of Gardener may have the same name.
+  if (kind === 'inplacepool' || kind === 'lease') throw rolledByOthers(pool, kind);
   return pool;
 }
 

@@ -23,7 +23,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const assumptions = { now: nowOf(call), ...statedPace(call) };
   const policy = await readPolicy(call);
-  const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.positionals[0]);
+  const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
   tellUnknowns(call, loaded);
   const pools = forecastPools(call, loaded, policy, assumptions);
   for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) writeLine(call.stderr, line);

@@ -104,17 +104,20 @@ export async function refuseOtherKinds(cluster: Cluster, name: string): Promise<
   if (pool === undefined && !isLeased) return;
   const namesakes = await ifVisible(target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }));
   if (namesakes?.items.length) return;
-  throw new Problem('NOT_MANUAL', {
-    where: `pool ${name}`,
-    detail: isLeased
-      ? 'a program rolls this pool with runNodeRollout'
-      : 'an InPlacePool is rolled by its controller, with the policy in its spec',
-    help:
-      pool?.spec.orchestrationType !== 'Manual'
-        ? `follow the rollout with kubectl inplace status ${name} --watch`
-        : 'select nodes with kubectl inplace select, or set spec.orchestrationType to Auto',
-  });
+  throw rolledByOthers(name, isLeased ? 'lease' : 'inplacepool', pool?.spec.orchestrationType === 'Manual');
 }
+
+export const rolledByOthers = (name: string, kind: 'inplacepool' | 'lease', isManual = false): Problem =>
+  new Problem('NOT_MANUAL', {
+    where: `pool ${name}`,
+    detail:
+      kind === 'lease'
+        ? 'a program rolls this pool with runNodeRollout'
+        : 'an InPlacePool is rolled by its controller, with the policy in its spec',
+    help: isManual
+      ? 'select nodes with kubectl inplace select, or set spec.orchestrationType to Auto'
+      : `follow the rollout with kubectl inplace status ${name} --watch`,
+  });
 
 /**
  * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none, and is not stopped.

@@ -6,7 +6,7 @@ import type { ConductorSnapshot, PoolObjects, PoolPolicy } from '@gardener-inpla
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import type { PodQuestion } from '@gardener-inplace/rollout/reading';
-import type { Call } from '../command-line/command.js';
+import type { Call, Name } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import type { Pool, PoolMember } from './pool.js';
@@ -82,25 +82,41 @@ export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonl
 }
 
 /** Keeps only the named pool, if a name is given. */
-export const narrowPools = (loaded: LoadedPools, name: string | undefined): LoadedPools => ({
+export const narrowPools = (loaded: LoadedPools, wanted: Name | string | undefined): LoadedPools => ({
   ...loaded,
-  pools: onlyPool(loaded.pools, name),
+  pools: onlyPool(loaded.pools, wanted),
 });
 
+type NamedPool = Pick<Pool, 'name'> & Partial<Pick<Pool, 'kind' | 'namespace'>>;
+
+/** Pools of different kinds or namespaces may have the same name. */
+export const hasName = (pool: NamedPool, { name, kind = 'pool', namespace }: Name): boolean =>
+  pool.name === name && (kind === 'pool' || kind === pool.kind) && (namespace === undefined || namespace === pool.namespace);
+
 /** The same for one list of pools. */
-export function onlyPool<Named extends { readonly name: string }>(pools: readonly Named[], name: string | undefined): readonly Named[] {
-  if (name === undefined) return pools;
-  const found = pools.filter((pool) => pool.name === name);
+export function onlyPool<Named extends NamedPool>(pools: readonly Named[], given: Name | string | undefined): readonly Named[] {
+  if (given === undefined) return pools;
+  const wanted = typeof given === 'string' ? { name: given } : given;
+  const { name } = wanted;
+  const found = pools.filter((pool) => hasName(pool, wanted));
   if (found.length > 0) return found;
   throw new Problem('POOL_UNKNOWN', {
     where: `pool ${name}`,
-    detail: 'no in-place pool has this name',
+    detail: pools.some((pool) => pool.name === name)
+      ? 'the pool of this name has another kind or namespace'
+      : 'no in-place pool has this name',
     help: suggesting(
       name,
       pools.map((pool) => pool.name),
       knownPools(pools),
     ),
   });
+}
+
+/** For a command that takes a node or a pool: without the pools that only share the name of the one that is meant. */
+export function withoutNamesakes(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
+  if (wanted === undefined || wanted.kind === 'node') return loaded;
+  return { ...loaded, pools: loaded.pools.filter((pool) => pool.name !== wanted.name || hasName(pool, wanted)) };
 }
 
 /** Help for a name that was not found. */

@@ -13,12 +13,14 @@ import type {
   Timeline,
   Write,
 } from '@gardener-inplace/rollout';
-import type { Call } from '../command-line/command.js';
+import type { Call, PoolKind } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 
 /** Where a policy is an argument, an empty one means that the user gave none. What a kind cannot do throws a `Problem` that says why. */
 export interface Pool {
   readonly name: string;
+  /** Undefined if only the labels of its nodes show the pool. */
+  readonly kind: PoolKind | undefined;
   /** Of its machines or its Lease. Otherwise empty. */
   readonly namespace: string;
   /** Undefined if the objects do not show it. */

@@ -35,7 +35,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
     return policy.ok ? policy.value : undefined;
   }
   const pool: Pool = {
-    ...{ name, namespace: '', advice, isAuto, mayBeConducted: false },
+    ...{ name, kind: 'inplacepool', namespace: '', advice, isAuto, mayBeConducted: false },
     members: () =>
       objects.nodes.flatMap((node) => {
         const { obeyed = [] } = assignmentOf(node, objects.inPlacePools ?? []);

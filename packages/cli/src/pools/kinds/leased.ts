@@ -51,7 +51,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
 
   const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
   const pool: Pool = {
-    ...{ name, namespace, advice, isAuto: true, mayBeConducted: false, report },
+    ...{ name, kind: 'lease', namespace, advice, isAuto: true, mayBeConducted: false, report },
     members: () =>
       nodes.map((node) => {
         const state = decodeNode(node);

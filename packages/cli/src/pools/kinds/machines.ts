@@ -30,7 +30,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const facts = conductorFacts(objects, name);
   const holder = recordHolder(snapshot.deployments);
   const pool: Pool = {
-    ...{ name, namespace, advice, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
+    ...{ name, kind: 'machinedeployment', namespace, advice, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
     members: () =>
       view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
         if (node === undefined || state === undefined) return [];

@@ -37,7 +37,7 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
     return isWide ? "no machines are visible, and nodes do not show a pool's strategy, limit or timeouts" : undefined;
   }
   const pool: Pool = {
-    ...{ name, namespace: '', advice, isAuto: undefined, mayBeConducted: true },
+    ...{ name, kind: undefined, namespace: '', advice, isAuto: undefined, mayBeConducted: true },
     members: () =>
       source.members.map((member) => ({
         ...{ ...member, pool, isAuto: undefined },

@@ -1,0 +1,72 @@
+// The one place that reads a name as a command or kubectl prints it: `node/a`, `Node/a`, `inplacepool.inplace.gardener.cloud/os`.
+import { Problem } from '../problem/problem.js';
+import type { Call, Command, Name } from './command.js';
+
+/** For each kind that is printed before a name, the placeholder of a usage line that it can stand for. */
+const placeholders = {
+  node: 'NODE',
+  machine: 'NODE',
+  pool: 'POOL',
+  inplacepool: 'POOL',
+  lease: 'POOL',
+  machinedeployment: 'POOL',
+  machineset: 'POOL',
+  shoot: 'SHOOT',
+  cloudprofile: 'PROFILE',
+  namespacedcloudprofile: 'PROFILE',
+} as const satisfies Record<NonNullable<Name['kind']>, string>;
+
+const kinds = Object.keys(placeholders) as readonly (keyof typeof placeholders)[];
+
+function split(word: string) {
+  const [, prefix, name = word] = /^([^/]+)\/([^/]*)$/.exec(word) ?? [];
+  const singular = prefix?.toLowerCase().replace(/s?(\..*)?$/, '');
+  return { prefix, name, kind: kinds.find((each) => each === singular) };
+}
+
+function readName(word: string, command: Command): Name {
+  const takes: readonly string[] = command.positionals?.match(/[A-Z]+/g) ?? [];
+  const { prefix, name, kind } = split(word);
+  if (prefix === undefined) return { name: word };
+  const mayBeNamespace = /^[a-z\d-]+$/.test(prefix);
+  // A workload is `NAMESPACE/NAME`, and its namespace may be called like a kind.
+  if (command.name === 'set-aside' && mayBeNamespace && kind !== 'node') return { name: word };
+  if (kind !== undefined && takes.includes(placeholders[kind])) return { kind, name };
+  // `roll` finds its pool by a label of nodes, so it could not keep to a namespace.
+  const takesNamespace = takes.includes('POOL') && command.name !== 'roll';
+  if (kind === undefined) return takesNamespace && mayBeNamespace ? { namespace: prefix, name } : { name: word };
+  const wanted = takes.filter((each) => each === 'NODE' || each === 'POOL');
+  // The other commands also take the path of a file.
+  if (wanted.length === 0) return { name: word };
+  throw new Problem('USAGE', {
+    where: `kubectl inplace ${command.name}`,
+    detail: `${word} is not a ${wanted.join(' or ').toLowerCase()}`,
+    help: `see kubectl inplace ${command.name} --help`,
+  });
+}
+
+function poolFlagOf({ flags: { pool } }: Call): readonly Name[] {
+  if (pool === undefined) return [];
+  const { kind, name } = split(pool);
+  return [kind !== undefined && placeholders[kind] === 'POOL' ? { kind, name } : { name: pool }];
+}
+
+const needsLookUp = ({ kind }: Name): boolean => kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';
+
+/**
+ * The call with plain names as its positionals and its `--pool`. A Machine stands for its node, and a MachineSet or MachineDeployment for
+ * its pool.
+ *
+ * @throws Problem for a name of a kind that the command does not take, or of a machine object that does not exist.
+ */
+export async function withPlainNames(given: Call, command: Command): Promise<Call> {
+  const positionals = given.positionals.map((word) => readName(word, command));
+  const typed = [...positionals, ...poolFlagOf(given)];
+  const namespace = positionals.find((each) => each.namespace !== undefined)?.namespace;
+  const located = namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
+  const found = typed.some(needsLookUp) ? await (await import('../pools/machine-names.js')).lookUpMachines(located, typed) : undefined;
+  const { call, names: all } = found ?? { call: located, names: typed };
+  const names = all.slice(0, positionals.length);
+  const pool = all[positionals.length]?.name;
+  return { ...call, names, positionals: names.map(({ name }) => name), flags: { ...call.flags, ...(pool !== undefined && { pool }) } };
+}
