@@ -5,7 +5,7 @@ import { lastingBlocker } from '../../drain/override.js';
 import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
-import { because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
+import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timeoutOf, timestamp } from '../../objects/time.js';
@@ -25,16 +25,23 @@ export function deadlineOf(since: string | undefined, milliseconds: number, now:
   return end > Date.parse(now) && end < Date.UTC(9999, 0) ? timestamp(end) : undefined;
 }
 
+/** A retry would wait for ever for a host that now has another Node. */
+const unreachableAdvice = (node: string) =>
+  advice({ type: 'give-up', node, intro: 'bring the node back and retry the update; if it is gone, or back under another name,' });
+
 /** What a node waits for from its ready mark until its agent succeeds. */
 export function updateReason(
-  { name, phase, marks: found }: Pick<RolloutNode, 'name' | 'phase' | 'marks'>,
+  { name, node, phase, marks: found }: Pick<RolloutNode, 'name' | 'node' | 'phase' | 'marks'>,
   timeoutMilliseconds: number,
   now: string,
   updater = 'the node agent',
 ): Blocker {
   const { attempt, failureMessage, results, reason } = found;
   const isReported = results.includes('failed') || reason === 'UpdateFailed';
-  if (phase === 'Failed') return failureReason(name, failureMessage ?? (isReported ? `${updater} reported a failure` : undefined));
+  if (phase === 'Failed') {
+    const failure = failureReason(name, failureMessage ?? (isReported ? `${updater} reported a failure` : undefined));
+    return isUnreachable(node) ? blocked('FAILED', failure.cause, unreachableAdvice(name)) : failure;
+  }
   // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
   const cause = phase === 'Updating' && attempt ? `${updater} has been updating since ${attempt.started}` : `waiting for ${updater}`;
   const until = deadlineOf(readyMarkSince(found), timeoutMilliseconds, now);

@@ -123,7 +123,9 @@ export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string
   }));
   const absent = [...setAside].filter(([name]) => !shown.includes(name) && !isWorkloadName(name));
   const detail = `set aside: ${absent.map(([name, entry]) => `${name}, ${setAsideText(entry)}`).join('; ')}`;
-  return absent.length === 0 ? accepted : [...accepted, { code: 'SET_ASIDE', detail, help: 'to stop showing a node, undo the decision' }];
+  const [[first] = []] = absent;
+  const help = `to stop showing ${first}, undo the decision about ${first}`;
+  return first === undefined ? accepted : [...accepted, { code: 'SET_ASIDE', detail, help }];
 }
 
 /** The objects do not show whether the owner of the taint is still running, so every closed node is named. */
