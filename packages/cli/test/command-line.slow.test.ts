@@ -21,7 +21,8 @@ describe('flags before the command', () => {
     ['-A --request-timeout 5s status', 'status -A'],
     ['-h explain', 'explain --help'],
   ])('%s is %s', async (before, after) => {
-    expect(await inplace(before)).toEqual({ ...(await landscape.inplace(...after.split(' '))), code: 0 });
+    const usual = await landscape.inplace(...after.split(' '), '--kubeconfig', landscape.kubeconfig);
+    expect(await inplace(before)).toEqual({ ...usual, code: 0 });
   });
 
   it.each(['version', '--version', '--context gone version'])('do not get in the way of %s', async (line) => {

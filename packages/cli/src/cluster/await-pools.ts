@@ -3,7 +3,8 @@ import { listed } from '@gardener-inplace/api/helpers';
 import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call, Name } from '../command-line/command.js';
-import { reportPools, stateOf } from '../output/pool-report.js';
+import { commandsFor } from '../output/advised-commands.js';
+import { isAboutProgram, reportPools, stateOf, waitLines } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { knownPools, type LoadedPools, narrowPools, type NeededPods } from '../pools/find-pool.js';
 import { hiddenPools } from '../pools/pool-objects.js';
@@ -29,12 +30,15 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
     for (;;) {
       const started = performance.now();
       let progress: string;
+      let explain = commandsFor(call).status();
       try {
         loaded = await readVisiblePools(cluster, needed);
-        const pools = reportPools(awaited(loaded, call.names?.[0]), policy, cluster.now());
+        const pools = reportPools(call, awaited(loaded, call.names?.[0]), policy, cluster.now());
         const problem = needOfPerson(pools);
         if (problem !== undefined || pools.every(isSettled)) return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
-        progress = listed(pools.filter((pool) => !isSettled(pool)).map(progressOf));
+        const open = pools.filter((pool) => !isSettled(pool));
+        progress = listed(open.map(progressOf));
+        explain = explainCommand(open[0]!);
       } catch (error) {
         if (loaded === undefined || call.signal?.aborted || !isKubeError(error) || retryFor(error).kind === 'never') throw error;
         progress = `the API server (${error.message})`;
@@ -42,7 +46,7 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
       if (progress !== last) writeLine(call.stderr, `waiting for ${progress}`);
       last = progress;
       const left = deadline - performance.now();
-      if (left <= 0) return { loaded, problem: timedOut(progress) };
+      if (left <= 0) return { loaded, problem: timedOut(progress, explain) };
       // A large cluster is read less often, so that waiting occupies neither this computer nor the server.
       const pause = Math.min(Math.max(shortestPause, 10 * (performance.now() - started)), longestPause);
       await sleep(systemClock, Math.min(pause, left), call.signal);
@@ -63,15 +67,21 @@ function awaited(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
 const isSettled = ({ report, doubt }: ReportedPool): boolean => report.poolStatus.state === 'done' && !doubt?.isStale;
 
 function progressOf(reported: ReportedPool): string {
-  const { pool, report, total, doubt } = reported;
-  return `pool ${pool} (${doubt?.isStale ? doubt.detail : `${stateOf(reported)}, ${report.updated} of ${total} nodes updated`})`;
+  const { pool, report, total, doubt, absence } = reported;
+  const warning = absence && report.warnings.find(isAboutProgram);
+  if (warning !== undefined) return `pool ${pool} (${warning.detail}; ${warning.help})`;
+  if (doubt?.isStale) return `pool ${pool} (${doubt.detail})`;
+  const counts = `${stateOf(reported)}, ${report.updated} of ${total} nodes updated`;
+  return `pool ${pool} (${[counts, ...waitLines(reported)].join('; it ')})`;
 }
 
-const timedOut = (progress: string): Problem =>
+const explainCommand = ({ advice }: ReportedPool): string => advice.commands.explain(advice.argument());
+
+const timedOut = (progress: string, explain: string): Problem =>
   new Problem('TIMED_OUT', {
     where: 'kubectl inplace status --wait',
     detail: `timed out waiting for ${progress}`,
-    help: 'see what it waits for with kubectl inplace explain POOL, or run this command again',
+    help: `run this command again, or see what it waits for with ${explain}`,
   });
 
 /** A change that the pool's program has not seen yet may be the remedy. */
@@ -79,8 +89,7 @@ function needOfPerson(pools: readonly ReportedPool[]): Problem | undefined {
   const found = pools.find(({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale);
   const { code = '' } = found?.report.poolStatus.needsPerson ?? {};
   return (
-    found &&
-    new Problem(code, { where: `pool ${found.pool}`, detail: 'the pool needs a person', help: `see kubectl inplace explain ${found.pool}` })
+    found && new Problem(code, { where: `pool ${found.pool}`, detail: 'the pool needs a person', help: `see ${explainCommand(found)}` })
   );
 }
 

@@ -5,7 +5,7 @@ import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import type { MachineObjects } from '../pools/machine-names.js';
 import { withCluster } from './cluster.js';
 import { withLister } from './lists.js';
-import { readLeaders } from './pool-facts.js';
+import { readLeaders } from './programs.js';
 import { readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */

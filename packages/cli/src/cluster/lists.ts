@@ -5,7 +5,7 @@ import { withProgress } from '../output/progress.js';
 import { slimmed } from '../pools/slim.js';
 import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
-import { ifVisible } from './pool-facts.js';
+import { ifVisible } from './visible.js';
 
 export type Selection = Pick<ListOptions, 'namespace' | 'labelSelector' | 'fieldSelector' | 'resourceVersion'>;
 

@@ -13,25 +13,15 @@ import {
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { NamedPool } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
-import { agentSecretOf, leaderLeases, leadersOf, type LeaseFacts, needsChecksum } from '@gardener-inplace/rollout/machines';
+import { agentSecretOf, type leadersOf, needsChecksum } from '@gardener-inplace/rollout/machines';
 import { awaitedWorkloads } from '@gardener-inplace/rollout/reading';
 import { type ClusterObjects, conductorFacts, type LoadedPools, type NeededPods, shootInfoName } from '../pools/find-pool.js';
 import { poolsIn, type PoolsByKind } from '../pools/kinds/kinds.js';
+import type { LeasedSource } from '../pools/kinds/leased.js';
 import type { Cluster } from './cluster.js';
 import { readConfiguredVersions } from './configured-versions.js';
-
-/** Who works on the pools of a namespace; nothing where the Leases can't be read. */
-export async function readLeaders(cluster: Cluster, namespace: string): Promise<ReturnType<typeof leadersOf>> {
-  const leases = await Promise.all(
-    leaderLeases.map((name) =>
-      ifVisible(cluster.control.get<KubeObject & LeaseFacts>(resources.leases, { namespace, name }, cluster.options)),
-    ),
-  );
-  return leadersOf(
-    leases.flatMap((lease) => lease ?? []),
-    cluster.now(),
-  );
-}
+import { readControllerLease, readLeaders, readUpdatesLease } from './programs.js';
+import { ifVisible } from './visible.js';
 
 /** The Leases of the pools' conductors, as far as the user may read them. */
 export async function readConductorLeases(
@@ -65,10 +55,14 @@ export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds
   const namespaces = [...new Set(objects.deployments.map(({ metadata }) => metadata?.namespace ?? ''))];
   const leaders = new Map(await Promise.all(namespaces.map(async (each) => [each, await readLeaders(cluster, each)] as const)));
   const hasVersionRules = needed !== 'none' && inPlace.some((pool) => pool.spec.kubernetesVersion !== undefined);
-  const [led, configMap, serverVersion] = await Promise.all([
+  const isReported = needed !== 'none' && (needed === 'all' || needed.about !== 'drains');
+  const withLapse = async (pool: LeasedSource) => ({ ...pool, lapsed: await readUpdatesLease(cluster, pool) });
+  const [led, configMap, serverVersion, lapsedController, judged] = await Promise.all([
     withLeaders(cluster, withMachines, leaders),
     ifVisible(target.get<KubeObject & { readonly data?: Record<string, string> }>(resources.configMaps, shootInfoName, options)),
     hasVersionRules ? readServerVersion(target, options) : undefined,
+    isReported && inPlace.length > 0 ? readControllerLease(cluster, objects) : undefined,
+    isReported ? Promise.all(leased.map(withLapse)) : leased,
   ]);
   const shootInfo = configMap?.data && { shootInfo: configMap.data };
   const { nodes, pods = [] } = objects;
@@ -83,13 +77,13 @@ export async function withFacts(cluster: Cluster, objects: ClusterObjects, kinds
   ];
   const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
   const facts = {
-    ...{ ...shootInfo, replicas, serverVersion },
+    ...{ ...shootInfo, replicas, serverVersion, lapsedController },
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
     configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
   };
   const slices = objects.resourceSlices && { resourceSlices: objects.resourceSlices };
   const completed = led.map((pool) => ({ ...pool, snapshot: { ...pool.snapshot, ...shootInfo, ...slices, replicas } }));
-  return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines: completed });
+  return poolsIn({ ...objects, ...facts }, { ...kinds, withMachines: completed, leased: judged });
 }
 
 /** The workloads of other pools would all seem to lack pods, since those were not read. */
@@ -125,16 +119,3 @@ async function checksumOf({ target, options }: Cluster, { snapshot }: NamedPool)
   const found = secret && (await ifVisible(target.get<Secret>(resources.secrets, secret, options)));
   return found?.metadata?.annotations?.[marks.secretChecksum];
 }
-
-/** Undefined if the user may not read it or the cluster does not have it. */
-export async function ifVisible<T>(answer: Promise<T>): Promise<T | undefined> {
-  try {
-    return await answer;
-  } catch (error) {
-    if (isHidden(error)) return undefined;
-    throw error;
-  }
-}
-
-/** For a kind that it does not have, a cluster answers 404 to its administrators and 403 to other users. */
-export const isHidden = (error: unknown): boolean => isKubeError(error) && (error.code === 403 || error.code === 404);

@@ -22,7 +22,8 @@ import { Problem } from '../problem/problem.js';
 import type { Output } from '../run-options.js';
 import type { Cluster } from './cluster.js';
 import { type Lister, podSource, withLister } from './lists.js';
-import { ifVisible, isHidden, listPoolLeases, readConductorLeases, withFacts } from './pool-facts.js';
+import { listPoolLeases, readConductorLeases, withFacts } from './pool-facts.js';
+import { ifVisible, isHidden } from './visible.js';
 
 const silent: Output = { write: () => undefined };
 

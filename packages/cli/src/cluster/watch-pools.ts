@@ -5,7 +5,7 @@ import type { LoadedPools } from '../pools/find-pool.js';
 import { slimmed } from '../pools/slim.js';
 import { withCluster } from './cluster.js';
 import type { Lister, Selection } from './lists.js';
-import { isHidden } from './pool-facts.js';
+import { isHidden } from './visible.js';
 import { listVisiblePools } from './read-pools.js';
 
 /** Changes come in bursts, and one redraw shows them all. */

@@ -3,9 +3,10 @@ import { possibleTransitions, type Transition } from '@gardener-inplace/node-sta
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { sharedSentenceOf } from '../output/advice.js';
+import { sentenceKeyOf, sentenceOf } from '../output/advice.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
-import { checkLines, dataOf, needLines, reportPools, targetPhrases } from '../output/pool-report.js';
+import { checkLines, dataOf, isAboutProgram, needLines, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
@@ -26,10 +27,10 @@ export async function execute(call: Call): Promise<void> {
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
   const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject }), call.names?.[0]);
-  const pools = reportPools(loaded, policy, nowOf(call));
+  const pools = reportPools(call, loaded, policy, nowOf(call));
   const answer = answerOf(subject, pools);
   if (answer === undefined) {
-    if (!call.flags.filename) refuseStranded(loaded, subject);
+    if (!call.flags.filename) refuseStranded(call, loaded, subject);
     const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
     const isInNoPool = pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
     throw new Problem('NODE_UNKNOWN', {
@@ -42,13 +43,13 @@ export async function execute(call: Call): Promise<void> {
   print(call, answer);
 }
 
-function subjectOf({ positionals }: Call): string {
-  const [subject] = positionals;
+function subjectOf(call: Call): string {
+  const [subject] = call.positionals;
   if (subject !== undefined) return subject;
   throw new Problem('USAGE', {
     where: 'kubectl inplace explain',
     detail: 'specify exactly one node or pool',
-    help: 'for example kubectl inplace explain worker-1',
+    help: `to list them, run ${commandsFor(call).status()}`,
   });
 }
 
@@ -67,7 +68,7 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
     const { pool, report } = first;
     const also = others.map((each) => `  also in pool ${each.pool.pool}: ${each.report.waitsFor}: ${shorten(each.report.detail)}`);
     const next = possibleTransitions(report.phase);
-    const warnings = pool.report.warnings.filter(({ nodes, detail }) => nodes?.includes(subject) || detail === pool.doubt?.detail);
+    const warnings = pool.report.warnings.filter((warning) => warning.nodes?.includes(subject) || isAboutProgram(warning));
     return {
       data: {
         namespace: pool.namespace,
@@ -89,27 +90,28 @@ const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): st
 /** `limit` bounds every list, so that large pools stay readable. */
 function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const { pool, orchestration, report, total, advice, remarks = [] } = reported;
-  const shared = ({ blocker }: NodeReport): string => sharedSentenceOf(blocker, advice);
   const { updated, failed, isComplete, warnings, nodes } = report;
   const title = orchestration === 'Unknown' ? pool : `${pool} (${orchestration})`;
   const noted = nodes.filter(({ notes }) => notes.length > 0).length;
+  const drainCheck = advice.commands.drainCheck(advice.argument());
   const atMost = (lines: readonly string[]): readonly string[] =>
     lines.length <= limit ? lines : [...lines.slice(0, limit), `  and ${lines.length - limit} more; use -o wide to list them all`];
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
-    grouped(sameCode, shared).map((same) => {
-      const [{ waitsFor, detail }] = same;
-      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(same.length === 1 ? detail : shared(same[0]))}`;
+    grouped(sameCode, sentenceKeyOf).map((same) => {
+      const [{ waitsFor, blocker }] = same;
+      const names = same.map(({ node, missingNode = node }) => missingNode);
+      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(sentenceOf(blocker, advice, names))}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
     ...versionLines((part) => poolVersionText(reported, part), reported),
-    ...[...needLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
+    ...[...needLines(reported), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
     ...atMost([...warnings.map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
-    ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see kubectl inplace drain-check ${pool}`]),
+    ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
     ...atMost(nextSteps(report)),
   ];
 }

@@ -1,11 +1,17 @@
-import { type Finding, lint } from '@gardener-inplace/node-state';
+import type { Node } from '@gardener-inplace/api';
+import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { decodeNode, type Finding, lint } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import type { Call } from '../command-line/command.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';
+import { needsOf, reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
+import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
-import { leaderOf, nodesAndPods } from '../pools/pool-objects.js';
+import { leaderOf, loadObjects, nodesAndPods, noteMissingNodes } from '../pools/pool-objects.js';
+import { explainFailure } from '../problem/explain-failure.js';
+import { nowOf } from '../run-options.js';
 
 interface NodeFindings {
   readonly node: string;
@@ -15,19 +21,43 @@ interface NodeFindings {
 /** Finds stale or contradictory labels and annotations on nodes. Exits with 1 if there are any. */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
-  const { nodes } = await nodesAndPods(call, false);
+  const loaded = await poolsIfVisible(call, 'none');
+  const { nodes } = loaded?.objects ?? (await nodesAndPods(call, false));
+  if (loaded !== undefined) noteMissingNodes(call, loaded.objects);
   const leader = await leaderOf(call);
   const affected = nodes
     .map((node): NodeFindings => ({ node: node.metadata?.name ?? '', findings: lint(node, leader) }))
     .filter(({ findings }) => findings.length > 0);
   if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node)))
     writeLine(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
+  const needs = affected.length === 0 ? await needsIn(call, loaded) : [];
   print(call, {
     data: { nodes: affected },
-    blocks: () => [affected.length === 0 ? ['No problems found.'] : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf))],
+    blocks: () => [affected.length === 0 ? allClear(needs, nodes) : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf))],
     names: affected.map(({ node }) => `node/${node}`),
   });
   return affected.length === 0 ? 0 : 1;
+}
+
+/** The right to list nodes is enough for this command. */
+const poolsIfVisible = (call: Call, needed: NeededPods): Promise<LoadedPools | undefined> =>
+  loadObjects(call, needed).catch((error: unknown) =>
+    explainFailure(error).code === 'Forbidden' ? undefined : Promise.reject(error as Error),
+  );
+
+/** Pods are read only if a pool seems to need a person without them. */
+async function needsIn(call: Call, withoutPods: LoadedPools | undefined): Promise<readonly string[]> {
+  const judge = (loaded: LoadedPools | undefined) => (loaded === undefined ? [] : needsOf(reportPools(call, loaded, {}, nowOf(call))));
+  const needs = judge(withoutPods);
+  return needs.length === 0 || call.flags.filename ? needs : judge(await poolsIfVisible(call, { about: 'reasons' }));
+}
+
+/** Marks that are in order may say that an update has failed. */
+function allClear(needs: readonly string[], nodes: readonly Node[]): readonly string[] {
+  const failed = nodes.filter((node) => decodeNode(node).phase === 'Failed').map(nameOf);
+  if (needs.length + failed.length === 0) return ['No problems found.'];
+  const troubles = needs.length > 0 ? needs : [`the update has failed on ${listed(failed)}`];
+  return ['No label or annotation is stale or contradictory, but:', ...troubles.map((line) => `  ${line}`)];
 }
 
 const rowsOf = ({ node, findings }: NodeFindings): readonly (readonly string[])[] =>

@@ -19,10 +19,11 @@ export async function execute(call: Call): Promise<void> {
   const names = nodeNames(call);
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
-    const members = names.map(indexMembers(loaded));
+    const members = names.map(indexMembers(call, loaded));
     const late = timedOutNodes(members, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
-    const decide = (member: PoolMember) => retryPatch(timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
+    const decide = (member: PoolMember) =>
+      retryPatch(call, timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
     const patches = members.map(decide);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
     tellUnknowns(call, loaded);
@@ -30,7 +31,7 @@ export async function execute(call: Call): Promise<void> {
       writeLine(call.stderr, `warning: node/${name} has only timed out; its agent may still be updating it`);
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
     for (const member of members) {
-      if (dryRun !== 'client') await writeNode(cluster, member, decide, dryRun === 'server');
+      if (dryRun !== 'client') await writeNode(call, cluster, member, decide, dryRun === 'server');
       writeLine(call.stdout, `node/${member.name} retried${dryRunSuffix(dryRun)}`);
     }
   });

@@ -1,7 +1,7 @@
 import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
-import { checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
+import { type Blocker, checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
 import { conductorLease, readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
@@ -20,12 +20,14 @@ import {
   throwWithAdvice,
 } from '../conductor/start.js';
 import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
-import { detailOf } from '../output/advice.js';
+import { type Advice, detailOf, helpOf } from '../output/advice.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
+import { conductorAdvice } from '../pools/pool-advice.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
 import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -57,7 +59,7 @@ export const execute = (call: Call): Promise<number> =>
         if (dryRun !== 'none') policy = withoutCalls(call, policy);
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
       } catch (error) {
-        return throwWithAdvice(error, cluster, pool, policy);
+        return throwWithAdvice(call, error, cluster, pool, policy);
       }
     };
     return withCluster(call, work, observe);
@@ -80,8 +82,9 @@ interface Rollout extends Probes {
 
 async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryRun): Promise<number> {
   const { pool, policy, isFinal } = rollout;
-  const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, policy);
+  const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, pool, policy);
   let isRolling = false;
+  let hadWork = false;
   let latest: ObjectsOf | undefined;
   const options: ConductorOptions = {
     ...rollout,
@@ -99,7 +102,10 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
       if (dryRun === 'none' && !call.flags.yes && !isFinal(plan)) await ask(call, pool, policy, plan, objectsOf);
       isRolling = dryRun === 'none';
     },
-    onPlan: (plan, objectsOf) => reporter.beforeWrites(plan, objectsOf),
+    onPlan(plan, objectsOf) {
+      hadWork ||= plan.state !== 'done';
+      reporter.beforeWrites(plan, objectsOf);
+    },
     onWrite: (write) => reporter.written(write, dryRunSuffix(dryRun)),
     onApplied: (plan, snapshot) => reporter.show(plan, snapshot),
     onAnswer: (...answered) => reporter.answered(...answered),
@@ -111,8 +117,8 @@ async function roll(call: Call, cluster: Cluster, rollout: Rollout, dryRun: DryR
     if (isRolling) reporter.interrupted();
     throw signal.reason;
   }
-  throwIfStopped(pool, last);
-  return dryRun === 'none' ? conclude(call, pool, last) : 0;
+  throwIfStopped(call, pool, last);
+  return dryRun === 'none' ? conclude(call, pool, last, hadWork) : 0;
 }
 
 /** Applies `--request-timeout` to the requests of the loop, except for its watches. */
@@ -127,8 +133,8 @@ const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): Kub
 
 async function requireRollable(call: Call, cluster: Cluster, pool: string, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
   const names = plan.nodes.map(({ name }) => name);
-  await requireManual(cluster, pool, names);
-  if (names.length === 0) await refuseOtherKinds(cluster, pool);
+  await requireManual(call, cluster, pool, names);
+  if (names.length === 0) await refuseOtherKinds(call, cluster, pool);
   if (call.flags.follow) return;
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
@@ -138,12 +144,13 @@ async function requireRollable(call: Call, cluster: Cluster, pool: string, plan:
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
 
-function poolOf({ names = [] }: Call): string {
-  const { name: pool, kind } = names[0] ?? {};
-  if (pool === undefined) throw usage('exactly one pool is required', 'kubectl inplace status lists the pools');
-  if (!isPoolName(pool)) throw usage(`${JSON.stringify(pool)} is not a valid pool name`, 'kubectl inplace status lists the pools');
+function poolOf(call: Call): string {
+  const { name: pool, kind } = call.names?.[0] ?? {};
+  const help = `to list the pools, run ${commandsFor(call).status()}`;
+  if (pool === undefined) throw usage('exactly one pool is required', help);
+  if (!isPoolName(pool)) throw usage(`${JSON.stringify(pool)} is not a valid pool name`, help);
   // A pool of Gardener may have the same name.
-  if (kind === 'inplacepool' || kind === 'lease') throw rolledByOthers(pool, kind);
+  if (kind === 'inplacepool' || kind === 'lease') throw rolledByOthers(call, pool, kind);
   return pool;
 }
 
@@ -204,26 +211,37 @@ async function ask(call: Call, pool: string, policy: PoolPolicy, plan: Conductor
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
 }
 
-function throwIfStopped(pool: string, { state, blocker }: ConductorPlan): void {
-  if (state === 'stopped' && blocker !== undefined) {
-    throw new Problem(blocker.code, { where: `pool ${pool}`, detail: detailOf(blocker), help: helpFor(blocker.code, pool) });
-  }
+function throwIfStopped(call: Call, pool: string, plan: ConductorPlan): void {
+  const { state, blocker } = plan;
+  if (state !== 'stopped' || blocker === undefined) return;
+  const advice = conductorAdvice(call, pool, plan);
+  throw new Problem(blocker.code, { where: `pool ${pool}`, detail: detailOf(blocker, advice), help: helpFor(blocker, advice) });
 }
 
-function conclude({ stdout }: Call, pool: string, plan: ConductorPlan): number {
+/** @param hadWork false if the pool had no candidates, which may only be because they come minutes after a Shoot is changed */
+function conclude({ stdout }: Call, pool: string, plan: ConductorPlan, hadWork: boolean): number {
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
+  if (held.length === 0) {
+    writeLine(stdout, hadWork ? `Done. Every node of pool ${pool} is up to date.` : `No node of pool ${pool} is waiting for an update.`);
+    return 0;
+  }
   const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
-  writeLine(stdout, held.length === 0 ? `No node of pool ${pool} is waiting for an update.` : `Only ${which} are left: ${listed(held)}.`);
-  return held.length === 0 ? 0 : onlyHeldNodesLeft;
+  writeLine(stdout, `Only ${which} are left: ${listed(held)}.`);
+  return onlyHeldNodesLeft;
 }
 
-function helpFor(code: string, pool: string): string {
-  const { namespace, name } = conductorLease(pool);
+function helpFor(blocker: Blocker, advice: Advice): string {
+  const afterwards = 'afterwards, run this command again to continue';
+  const [failure] = advice.failures();
+  if (blocker.code === 'NODES_FAILED' && failure !== undefined) {
+    const setAside = advice.commands.setAside(failure.node, 'repair');
+    return `${helpOf(blocker, advice)}; to go on without ${failure.node}, run ${setAside}; ${afterwards}`;
+  }
+  const { namespace, name } = conductorLease(advice.pool.name);
   const helps: Readonly<Record<string, string>> = {
     POOL_SEEMS_AUTOMATIC:
       "check the pool's updateStrategy; if it is manual, stop selecting by hand and try again 10 minutes after the last update",
     RECORD_UNREADABLE: `upgrade kubectl-inplace, or stop all conductors and remove the annotation from the Lease ${namespace}/${name}`,
-    NODES_FAILED: 'fix the cause and run kubectl inplace retry NODE, or set-aside NODE --because repair; then run this command again',
   };
-  return helps[code] ?? 'afterwards, run this command again to continue';
+  return helps[blocker.code] ?? afterwards;
 }

@@ -24,11 +24,11 @@ export async function execute(call: Call): Promise<number> {
     const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
     const visible = await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr);
     const loaded = narrowPools(visible, call.flags.pool);
-    const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(loaded));
+    const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(call, loaded));
     const contested = contestedNodes(visible);
     const unclear = call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
     if (unclear !== undefined) throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
-    const decide = (member: PoolMember) => selectionPatch(member, nowOf(call), contested.has(member.name));
+    const decide = (member: PoolMember) => selectionPatch(call, member, nowOf(call), contested.has(member.name));
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
@@ -38,7 +38,8 @@ export async function execute(call: Call): Promise<number> {
     if (open.length > 0 && dryRun === 'none') await confirm(call, `drain and update ${open.join(', ')}`);
     let isChanged = false;
     for (const member of members) {
-      const isWritten = dryRun === 'client' ? open.includes(member.name) : await writeNode(cluster, member, decide, dryRun === 'server');
+      const isWritten =
+        dryRun === 'client' ? open.includes(member.name) : await writeNode(call, cluster, member, decide, dryRun === 'server');
       writeLine(call.stdout, `node/${member.name} ${isWritten ? `selected${dryRunSuffix(dryRun)}` : 'unchanged'}`);
       isChanged ||= isWritten;
     }
@@ -60,7 +61,7 @@ const isUnclear = ({ isAuto }: Pool): boolean => isAuto === undefined;
 function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
   if (call.positionals.length > 0) throw usage('node names cannot be combined with --all', 'use one or the other');
   if (loaded.pools.some(isUnclear) && call.flags.pool === undefined)
-    throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use kubectl inplace roll');
+    throw usage('--all needs --pool here, because nodes do not show which pools are manual', 'add --pool, or use roll');
   const candidates = membersOf(loaded).filter(({ phase, marks, isAuto }) => phase === 'Candidate' && marks.candidate && isAuto !== true);
   const held = candidates.filter(({ node }) => holdOf(node, nowOf(call)) !== undefined);
   for (const { name } of held) writeLine(call.stderr, `note: skipping node/${name}, which is held`);
@@ -70,7 +71,7 @@ function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
 /** A selection cannot be taken back, so its consequences are shown before the confirmation. */
 function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
   const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
-  for (const { orchestration, report } of reportPools(loaded, {}, nowOf(call))) {
+  for (const { orchestration, report } of reportPools(call, loaded, {}, nowOf(call))) {
     for (const { node, waitsFor, detail, notes } of report.nodes.filter((each) => names.has(each.node))) {
       if (orchestration !== 'Unknown' && !usual.has(waitsFor)) writeLine(call.stderr, `note: node/${node}: ${shorten(detail)}`);
       if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
@@ -79,5 +80,5 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
     }
   }
   if (loaded.pools.some(isUnclear) && names.size > 1)
-    writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; kubectl inplace roll keeps to a limit`);
+    writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; roll keeps to a limit`);
 }

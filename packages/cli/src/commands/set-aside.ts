@@ -1,13 +1,15 @@
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { SetAside, Write } from '@gardener-inplace/rollout';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
-import { ifVisible } from '../cluster/pool-facts.js';
+import { ifVisible } from '../cluster/visible.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
 import { readLease } from '../conductor/start.js';
+import { commandsFor } from '../output/advised-commands.js';
+import { reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
-import { inPlacePoolsOf, knownPools, onlyPool } from '../pools/find-pool.js';
+import { inPlacePoolsOf, knownPools, type LoadedPools, onlyPool } from '../pools/find-pool.js';
 import { emptyPool, poolOfNodes } from '../pools/kinds/nodes-alone.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -66,7 +68,7 @@ const helps: Readonly<Record<string, string>> = {
   NOT_IN_SERVICE: 'use --because repair or --because gone',
   NOT_A_NODE: 'use --because accepted',
   UPDATE_RUNNING: 'try again when it has ended or failed',
-  TOO_MANY_SET_ASIDE: 'run kubectl inplace set-aside NODE --undo for nodes that are gone',
+  TOO_MANY_SET_ASIDE: 'take the decision back with --undo for nodes that are gone',
 };
 
 const forRollOnly =
@@ -98,13 +100,15 @@ async function decide(
   const [found, other] = known.every(({ pool }) => sharers.includes(pool.name)) ? open.slice(0, 1) : known;
   // A node that is gone is unknown once it counts again.
   if (found === undefined && isChanged) return undefined;
+  if (found === undefined) refuseShortWorkload(call, loaded, name, cluster.now());
   if (found === undefined && isWorkload(name)) {
     const detail = `${wanted === undefined ? 'no pool knows a' : `pool ${wanted} knows no`} failed workload of this name`;
-    const help = `kubectl inplace status prints the command for each verdict, with the workload as NAMESPACE/NAME; ${knownPools(visible)}`;
+    const help = `${knownPools(visible)}; for the command that fits each verdict, run ${commandsFor(call).status()}`;
     throw new Problem('NODE_UNKNOWN', { where, detail, help });
   }
   if (found === undefined) {
-    const help = knownPools(visible) + (wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '');
+    const hint = wanted === undefined ? '; if it was the last node of its pool, name the pool with --pool' : '';
+    const help = `${knownPools(visible)}${hint}; name a workload as NAMESPACE/NAME`;
     const names = loaded.objects.nodes.map(({ metadata }) => metadata?.name ?? '');
     throw new Problem('NODE_UNKNOWN', {
       where,
@@ -119,6 +123,21 @@ async function decide(
   if (lease === undefined && decision !== undefined && pool.isAuto === undefined) writeLine(call.stderr, forRollOnly);
   if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
   return result.value;
+}
+
+/** People call a workload by its name alone, or put its kind before it as kubectl does. */
+function refuseShortWorkload(call: Call, loaded: LoadedPools, name: string, now: string): void {
+  const ending = `/${name.split('/').at(-1)}`;
+  for (const { pool, report, advice } of reportPools(call, loaded, {}, now)) {
+    const blockers = [report.poolStatus.needsPerson, report.poolStatus.blocker, ...report.nodes.map(({ blocker }) => blocker)];
+    const workload = blockers.map((blocker) => blocker?.action?.workload).find((each) => each !== name && each?.endsWith(ending));
+    if (workload === undefined || call.flags.undo) continue;
+    throw new Problem('NODE_UNKNOWN', {
+      where: subjectOf(name),
+      detail: `nothing has this name, but the workload ${workload} has failed in pool ${pool}`,
+      help: `to accept the version all the same, run ${advice.commands.setAside(workload, 'accepted', pool)}`,
+    });
+  }
 }
 
 async function send({ control, target, options }: Cluster, write: Write, dryRun: boolean): Promise<void> {

@@ -50,7 +50,7 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: str
   const others = otherPools(all).filter(({ pool }) => name === undefined || pool === name);
   const isOnlyOther = name !== undefined && others.length > 0 && !all.pools.some((pool) => pool.name === name);
   const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
-  const pools = reportPools(loaded, policy, nowOf(call));
+  const pools = reportPools(call, loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
   return {
     data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },

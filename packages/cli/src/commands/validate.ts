@@ -4,6 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { kindOf } from '../files/kinds.js';
 import { type FileObject, isShootOrProfile, visitObjects } from '../files/read-objects.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
@@ -57,7 +58,8 @@ export async function execute(call: Call): Promise<number> {
     return entries[entries.push(entry) - 1];
   };
   await visitObjects(call, files, { visit });
-  const checkPool = hasPool ? (await import('../validation/in-place-pools.js')).poolCheckAmong(around, hasLostPods) : undefined;
+  const commands = commandsFor({ flags: { filename: files, recursive: call.flags.recursive } });
+  const checkPool = hasPool ? (await import('../validation/in-place-pools.js')).poolCheckAmong(around, hasLostPods, commands) : undefined;
   const profiles = await readProfiles(
     call,
     entries.filter((entry) => 'value' in entry).filter((entry) => !isPool(entry)),

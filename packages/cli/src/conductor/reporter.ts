@@ -11,10 +11,12 @@ import type {
 } from '@gardener-inplace/rollout';
 import { forecastConductor } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
 import { drainRisks } from '../pools/drain-risks.js';
+import { conductorAdvice } from '../pools/pool-advice.js';
 import { nowOf } from '../run-options.js';
 import { awaitsAnswer, countsOf, expectedEnd, type Progress, progressView, skipOf, waitOf } from './progress.js';
 
@@ -39,6 +41,7 @@ export class Reporter {
 
   constructor(
     private readonly call: Call,
+    private readonly pool: string,
     private readonly policy: PoolPolicy,
   ) {
     this.view = createLiveView(call.stdout);
@@ -63,7 +66,7 @@ export class Reporter {
     const stderr = { write: (text: string) => this.view.log(text.trimEnd(), this.call.stderr) };
     const risks = drainRisks({ ...this.call, stderr }, objectsOf(names), names, drainPolicyOf(plan, this.policy));
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
-    for (const line of limited(lines, 'drain-check')) this.warn(line);
+    for (const line of limited(lines, commandsFor(this.call).drainCheck(this.pool))) this.warn(line);
   }
 
   written({ purpose, object: { name } }: ConductorWrite, suffix = ''): void {
@@ -92,19 +95,27 @@ export class Reporter {
 
   show(plan: ConductorPlan, snapshot: ConductorSnapshot): void {
     const { stdout } = this.call;
+    const advice = conductorAdvice(this.call, this.pool, plan);
     this.printed.delete('warning');
-    const skipped = plan.nodes.filter((node) => this.isNew(`skip/${node.name}`, skipOf(node)));
-    const lines = skipped.map((node) => `node/${node.name} skipped: ${skipOf(node)}`);
-    for (const line of limited(lines, 'explain')) this.log(line);
+    const skipped = plan.nodes.filter((node) => this.isNew(`skip/${node.name}`, skipOf(node, advice)));
+    const lines = skipped.map((node) => `node/${node.name} skipped: ${skipOf(node, advice)}`);
+    for (const line of limited(lines, advice.commands.explain(this.pool))) this.log(line);
 
     // A failure has a line of its own, and so has a stop. The cause may be worded anew in each plan.
     const need = plan.state === 'stopped' || plan.poolStatus.counts.failed > 0 ? undefined : plan.poolStatus.needsPerson;
     if (this.isNew('need', need?.code) && need) this.log(`pool ${snapshot.pool} needs a person (${need.code}): ${shorten(need.cause)}`);
 
     const now = nowOf(this.call);
-    const progress = { pool: snapshot.pool, plan, now, timeZone: this.policy.timeZone, forecast: this.forecastOf(plan, snapshot, now) };
+    const progress = {
+      pool: snapshot.pool,
+      plan,
+      advice,
+      now,
+      timeZone: this.policy.timeZone,
+      forecast: this.forecastOf(plan, snapshot, now),
+    };
     if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));
-    const [counts, wait] = [countsOf(plan), plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan)];
+    const [counts, wait] = [countsOf(plan), plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice)];
     if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress)].join('; '));
     if (this.isNew('wait', wait)) this.log(wait);
   }
@@ -161,4 +172,4 @@ export class Reporter {
 const limited = (lines: readonly string[], command: string): readonly string[] =>
   lines.length <= maxLinesOfOneKind
     ? lines
-    : [...lines.slice(0, maxLinesOfOneKind), `and ${lines.length - maxLinesOfOneKind} more; see kubectl inplace ${command}`];
+    : [...lines.slice(0, maxLinesOfOneKind), `and ${lines.length - maxLinesOfOneKind} more; see ${command}`];

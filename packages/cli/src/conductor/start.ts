@@ -18,7 +18,10 @@ import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Cluster } from '../cluster/cluster.js';
-import { ifVisible, isHidden, listPoolLeases } from '../cluster/pool-facts.js';
+import { listPoolLeases } from '../cluster/pool-facts.js';
+import { ifVisible, isHidden } from '../cluster/visible.js';
+import type { Call } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { Problem } from '../problem/problem.js';
 import { clusterRules, systemRules } from './access.js';
 
@@ -81,8 +84,14 @@ export async function outlastRestart<T>(
 }
 
 /** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
-export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: string, policy: PoolPolicy): Promise<never> {
-  if (error instanceof MissingAccessError) await refuseOtherKinds(cluster, pool);
+export async function throwWithAdvice(
+  call: Pick<Call, 'flags'>,
+  error: unknown,
+  cluster: Cluster,
+  pool: string,
+  policy: PoolPolicy,
+): Promise<never> {
+  if (error instanceof MissingAccessError) await refuseOtherKinds(call, cluster, pool);
   if (error instanceof StartError) throw new Problem(error.code, error.facts);
   if (!isKubeError(error) || error.code !== 403) throw error;
   const refused = (help: string): Problem => new Problem(error.reason, { where: 'API server', detail: error.message, help });
@@ -97,17 +106,17 @@ export async function throwWithAdvice(error: unknown, cluster: Cluster, pool: st
  *
  * @throws Problem `NOT_MANUAL`
  */
-export async function refuseOtherKinds(cluster: Cluster, name: string): Promise<void> {
+export async function refuseOtherKinds(call: Pick<Call, 'flags'>, cluster: Cluster, name: string): Promise<void> {
   const { target, options } = cluster;
   const pool = await target.get<InPlacePool>(resources.inPlacePools, { name }, options).catch(() => undefined);
   const isLeased = pool === undefined && (await listPoolLeases(cluster).catch(() => [])).some(({ metadata }) => metadata?.name === name);
   if (pool === undefined && !isLeased) return;
   const namesakes = await ifVisible(target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }));
   if (namesakes?.items.length) return;
-  throw rolledByOthers(name, isLeased ? 'lease' : 'inplacepool', pool?.spec.orchestrationType === 'Manual');
+  throw rolledByOthers(call, name, isLeased ? 'lease' : 'inplacepool', pool?.spec.orchestrationType === 'Manual');
 }
 
-export const rolledByOthers = (name: string, kind: 'inplacepool' | 'lease', isManual = false): Problem =>
+export const rolledByOthers = (call: Pick<Call, 'flags'>, name: string, kind: 'inplacepool' | 'lease', isManual = false): Problem =>
   new Problem('NOT_MANUAL', {
     where: `pool ${name}`,
     detail:
@@ -115,8 +124,8 @@ export const rolledByOthers = (name: string, kind: 'inplacepool' | 'lease', isMa
         ? 'a program rolls this pool with runNodeRollout'
         : 'an InPlacePool is rolled by its controller, with the policy in its spec',
     help: isManual
-      ? 'select nodes with kubectl inplace select, or set spec.orchestrationType to Auto'
-      : `follow the rollout with kubectl inplace status ${name} --watch`,
+      ? `set spec.orchestrationType to Auto, or select nodes as shown by ${commandsFor(call, '').status(name)}`
+      : `follow the rollout with ${commandsFor(call, kind === 'lease' ? undefined : '').watch(name)}`,
   });
 
 /**
@@ -124,7 +133,12 @@ export const rolledByOthers = (name: string, kind: 'inplacepool' | 'lease', isMa
  *
  * @throws Problem `NOT_MANUAL`
  */
-export async function requireManual(cluster: Cluster, pool: string, nodeNames: readonly string[]): Promise<void> {
+export async function requireManual(
+  call: Pick<Call, 'flags'>,
+  cluster: Cluster,
+  pool: string,
+  nodeNames: readonly string[],
+): Promise<void> {
   const found = await listVisible<MachineDeployment>(cluster, resources.machineDeployments, cluster.namespace);
   const automatic = found.filter((deployment) => poolNameOf(deployment) === pool && isAutomatic(deployment));
   for (const at of new Set(automatic.map(({ metadata }) => metadata?.namespace))) {
@@ -135,7 +149,7 @@ export async function requireManual(cluster: Cluster, pool: string, nodeNames: r
     throw new Problem('NOT_MANUAL', {
       where: `pool ${pool}`,
       detail: 'the pool selects its nodes automatically',
-      help: 'follow the rollout with kubectl inplace status',
+      help: `follow the rollout with ${commandsFor(call, at).watch(pool)}`,
     });
   }
 }

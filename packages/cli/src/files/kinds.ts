@@ -76,7 +76,7 @@ export const structureProblem = ({ where }: FileObject, { field, detail }: Field
   new Problem('STRUCTURE', {
     where: `${where(field)} ${field}`,
     detail,
-    help: 'run kubectl inplace validate to list all errors',
+    help: 'correct the field; the command validate lists all errors of a file',
   });
 
 /**

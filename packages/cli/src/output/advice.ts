@@ -1,4 +1,4 @@
-import { marks } from '@gardener-inplace/api';
+// The libraries say what to do without naming a tool. This file chooses the commands.
 import {
   type AgentProblem,
   type Blocker,
@@ -8,88 +8,151 @@ import {
   type PoolWarning,
   type RolloutForecast,
 } from '@gardener-inplace/rollout';
+import type { Pool } from '../pools/pool.js';
+import type { Commands } from './advised-commands.js';
 import { shorten } from './sanitize.js';
 
-// The libraries say what to do without naming a tool. This file names the commands.
+/** What advice has to know of a pool. The functions are called only if a sentence needs them. */
+export interface Advice {
+  readonly commands: Commands;
+  readonly pool: Pick<Pool, 'name' | 'kind'>;
+  /** The pool as an argument that means no other pool. */
+  argument(): string;
+  /** The failed nodes, each with what its own line advises. */
+  failures(): readonly (BlockerAction & { readonly node: string })[];
+  /** Whether `retry` knows the node. */
+  isMember(node: string): boolean;
+  /** Whether `set-aside` may need `--pool` for the node or workload. */
+  isAmbiguous(name: string): boolean;
+  /** Whether other pools select the node too. */
+  isShared(node: string): boolean;
+  /** Whether `roll` can select the pool's nodes. */
+  isRollable(): boolean;
+  /** Replaces "no action needed" where that may not be true. */
+  readonly wait?: string | undefined;
+  readonly needsPerson?: boolean;
+  /** Where the pods of a controller that is not active belong. */
+  readonly controllerNamespace?: string | undefined;
+}
 
-/** The help of every blocker that usually ends by itself. */
-const nothingToDo = blockerCodes.START.help;
+const poolFor = (name: string, advice: Advice): string | undefined => (advice.isAmbiguous(name) ? advice.pool.name : undefined);
+const setAside = (name: string, as: 'gone' | 'repair' | 'accepted', advice: Advice): string =>
+  advice.commands.setAside(name, as, poolFor(name, advice));
 
-/** By action, with the node's name. `record` gets the library's help for an unreadable record. */
-export const advice: Readonly<Record<BlockerAction['type'] | 'wait' | 'record' | 'accept-workload', (node: string) => string>> = {
-  wait: () => nothingToDo,
-  record: (help) => help,
-  retry: (node) => `run kubectl inplace retry ${node}`,
-  resume: () => 'run kubectl inplace resume POOL',
-  release: (node) => `run kubectl inplace release ${node}`,
-  select: () => 'use kubectl inplace roll or select',
-  deselect: (node) => `run kubectl label node ${node} ${marks.selected}-`,
-  'give-up': (node) => `run kubectl inplace set-aside ${node} --because gone`,
-  accept: (node) => `run kubectl inplace set-aside ${node} --because accepted`,
-  'accept-workload': (workload) => `run kubectl inplace set-aside ${workload} --because accepted`,
-  'undo-set-aside': (node) => `run kubectl inplace set-aside ${node} --undo`,
-  inspect: (node) => `see kubectl describe node ${node}`,
-  'check-drain': () => 'run kubectl inplace drain-check',
+/** By action. One that is about the whole pool gets no nodes. Undefined leaves the library's help as it is. */
+export const requests: Readonly<Record<BlockerAction['type'], (nodes: readonly string[], advice: Advice) => string | undefined>> = {
+  retry: (nodes, { commands }) => nodes[0] && `run ${commands.retry(nodes)}`,
+  resume: (_, advice) => `run ${advice.commands.resume(advice.argument())}`,
+  release: (nodes, { commands }) => nodes[0] && `run ${commands.release(nodes)}`,
+  select([node], advice) {
+    if (advice.isRollable()) return `run ${advice.commands.roll(advice.pool.name)}`;
+    return node && `run ${advice.commands.select(node, advice.isShared(node) ? advice.pool.name : undefined)}`;
+  },
+  deselect: (nodes, { commands }) => nodes[0] && `run ${commands.deselect(nodes)}`,
+  'give-up': ([node], advice) => node && `run ${setAside(node, 'gone', advice)}`,
+  accept: ([name], advice) => name && `run ${setAside(name, 'accepted', advice)}`,
+  'undo-set-aside': ([name], advice) => name && `run ${advice.commands.undoSetAside(name, poolFor(name, advice))}`,
+  inspect: (nodes, { commands }) => nodes[0] && `see ${commands.describe(nodes)}`,
+  'check-drain': ([node], advice) => `run ${advice.commands.drainCheck(node ?? advice.argument())}`,
 };
 
+function requestOf(action: BlockerAction, nodes: readonly string[], advice: Advice): string | undefined {
+  const request = requests[action.type](nodes, advice);
+  return request && (action.intro === undefined ? request : `${action.intro} ${request}`);
+}
+
+/** A blocker of the pool asks for a retry whatever has become of the failed nodes. Their own lines know whether one can help. */
+function retryRequest(action: BlockerAction, named: readonly string[], advice: Advice): string | undefined {
+  const failures = advice.failures().filter(({ node }) => named.length === 0 || named.includes(node));
+  const retried = failures.filter(({ type, node }) => type === 'retry' && advice.isMember(node)).map(({ node }) => node);
+  const [first] = failures;
+  if (first === undefined || retried.length > 0) return requestOf(action, first === undefined ? named : retried, advice);
+  if (first.type !== 'retry') return requestOf(first, [first.workload ?? first.node], advice);
+  const command = setAside(first.node, 'repair', advice);
+  return `${first.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;
+}
+
+const undoHelp = (help: string, advice: Advice): string =>
+  help.replace(/undo the decision about (\S+)/, (_, name: string) => requests['undo-set-aside']([name], advice) ?? '');
+
 /** Help that depends on this program, for blockers without an action, warnings and an agent's problems. */
-const helps = new Map<string, (help: string, commands: Advice) => string>([
+const helps = new Map<string, (help: string, advice: Advice) => string>([
   ['UNREADABLE', (help) => `${help} in -o yaml`],
-  ['RECORD_UNREADABLE', (help, commands) => commands.record(help)],
   [
-    'SET_ASIDE',
-    (help, commands) =>
-      help.replace(/undo the decision(?: about (\S+))?/, (_, name?: string) => commands['undo-set-aside'](name ?? 'NODE')),
+    'RECORD_UNREADABLE',
+    (help, { pool }) =>
+      pool.kind === 'lease' ? `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}` : help,
   ],
+  ['SET_ASIDE', undoHelp],
   ['POLICY_UNKNOWN', (help) => `${help} with --policy`],
-  ['CHECK_MISSING', () => 'run kubectl inplace roll with --policy and the file that defines it'],
-  ['ACCESS_MISSING', () => 'grant this right; "kubectl inplace manifests agent" prints the roles'],
+  ['CHECK_MISSING', () => 'pass the file that defines it to roll with --policy'],
+  ['NOBODY_LEADS', (help, { commands, controllerNamespace: where }) => (where ? `${help}, starting with ${commands.pods(where)}` : help)],
+  [
+    'ACCESS_MISSING',
+    (_, { commands, pool }) =>
+      pool.kind === 'inplacepool'
+        ? "grant this right, or install the agent's roles again"
+        : `grant this right; to print the roles, run ${commands.agentRoles(pool.name)}`,
+  ],
 ]);
 
-/** The commands that fit a pool. */
-export type Advice = typeof advice;
-
-export const adviceWith = (commands: Partial<Advice>): Advice => ({ ...advice, ...commands });
-
-function helpOf({ code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>, commands: Advice): string {
-  if (action === undefined && help === nothingToDo) return commands.wait('');
-  if (action === undefined) return helps.get(code)?.(help, commands) ?? help;
-  const { type, node = 'NODE', workload } = action;
-  const command = workload === undefined ? commands[type](node) : commands['accept-workload'](workload);
-  return action.intro === undefined ? command : `${action.intro} ${command}`;
+/**
+ * What to do.
+ *
+ * @param shownWith the nodes whose line this is
+ */
+export function helpOf(
+  { code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>,
+  advice: Advice,
+  shownWith: readonly string[] = [],
+): string {
+  if (action === undefined && help === blockerCodes.START.help) return advice.wait ?? help;
+  if (action === undefined) return helps.get(code)?.(help, advice) ?? help;
+  const subject = action.workload ?? action.node;
+  const named = subject === undefined ? [] : shownWith.includes(subject) ? shownWith : [subject];
+  if (action.type === 'retry') return retryRequest(action, named, advice) ?? help;
+  return requestOf(action, subject === undefined ? shownWith : named, advice) ?? help;
 }
 
 /** The cause, and what to do about it. */
-export const sentenceOf = (blocker: Blocker, commands = advice): string => `${blocker.cause}; ${helpOf(blocker, commands)}`;
+export function sentenceOf(blocker: Blocker, advice: Advice, shownWith: readonly string[] = []): string {
+  // It is true of the node, but must not pass for the state of the pool.
+  if (advice.needsPerson && blocker.help === blockerCodes.DONE.help) return blocker.cause;
+  return `${blocker.cause}; ${helpOf(blocker, advice, shownWith)}`;
+}
 
-/** The same for several nodes with one cause, so the command names none of them. */
-export const sharedSentenceOf = ({ action, ...blocker }: Blocker, commands = advice): string =>
-  sentenceOf({ ...blocker, ...(action && { action: { ...action, node: 'NODE' } }) }, commands);
+/** The same for nodes that one sentence can be about. */
+export function sentenceKeyOf({ node, missingNode = node, blocker: { cause, help, action } }: NodeReport): string {
+  const subject = action?.node === missingNode ? undefined : action?.node;
+  return JSON.stringify([cause, help, action?.type, subject]);
+}
 
 /** The blocker's `detail` for text output, which leaves out help that is the same for every blocker with its code. */
-export const detailOf = (blocker: Blocker): string => shorten(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker));
+export const detailOf = (blocker: Blocker, advice: Advice, shownWith: readonly string[] = []): string =>
+  shorten(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker, advice, shownWith));
 
-const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found, commands: Advice): Found => ({
+const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found, advice: Advice): Found => ({
   ...found,
-  help: helpOf(found, commands),
+  help: helpOf(found, advice),
 });
 
 /** The report of a pool, with commands in its sentences. */
 export const advisedReport = <Report extends { readonly nodes: readonly NodeReport[]; readonly warnings: readonly PoolWarning[] }>(
   report: Report,
-  commands = advice,
+  advice: Advice,
 ): Report => ({
   ...report,
-  warnings: report.warnings.map((each) => withHelp(each, commands)),
+  warnings: report.warnings.map((each) => withHelp(each, advice)),
   nodes: report.nodes.map((node) => ({
     ...node,
-    detail: sentenceOf(node.blocker, commands),
-    ...(node.agentProblems && { agentProblems: node.agentProblems.map((each) => withHelp(each, commands)) }),
+    detail: sentenceOf(node.blocker, advice, [node.missingNode ?? node.node]),
+    ...(node.agentProblems && { agentProblems: node.agentProblems.map((each) => withHelp(each, advice)) }),
   })),
 });
 
-/** The forecast, with commands in its reasons. */
-export const advisedForecast = (rollout: RolloutForecast, commands = advice): RolloutForecast => ({
-  ...rollout,
-  nodes: rollout.nodes.map((node) => (node.blocker === undefined ? node : { ...node, reason: sentenceOf(node.blocker, commands) })),
-});
+/** The forecast, with commands in its reasons. Nodes with the same reason keep the same sentence. */
+export function advisedForecast(rollout: RolloutForecast, advice: Advice): RolloutForecast {
+  const unselected = rollout.nodes.filter(({ blocker }) => blocker?.action?.type === 'select').map(({ name }) => name);
+  const reasonOf = (blocker: Blocker): string => sentenceOf(blocker, advice, blocker.action?.type === 'select' ? unselected : []);
+  return { ...rollout, nodes: rollout.nodes.map((node) => (node.blocker ? { ...node, reason: reasonOf(node.blocker) } : node)) };
+}

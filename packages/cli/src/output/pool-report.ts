@@ -1,27 +1,52 @@
-import type { NodeReport, NodesPlan, PoolPolicy, PoolReport } from '@gardener-inplace/rollout';
+import type { NodeReport, NodesPlan, PoolPolicy, PoolReport, PoolWarning } from '@gardener-inplace/rollout';
+import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
-import type { Doubt, ReportedPool } from '../pools/pool.js';
-import { advisedReport, sentenceOf } from './advice.js';
+import { adviceFor } from '../pools/pool-advice.js';
+import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
+import { type Advice, advisedReport, sentenceOf } from './advice.js';
 import { shorten } from './sanitize.js';
 
-export const reportPools = ({ pools }: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] =>
-  pools.map((pool) => {
+export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] =>
+  loaded.pools.map((pool) => {
     const { namespace, name, isAuto } = pool;
     const figures = pool.report(policy, now);
-    // A wait that usually ends by itself may not in a pool that needs a person.
-    const wait = (): string => 'but the pool needs a person';
-    // A workload may have failed in several pools.
-    const accept = (workload: string): string => `${pool.advice['accept-workload'](workload)} --pool ${name}`;
-    const advice = { ...pool.advice, 'accept-workload': accept, ...(figures.report.poolStatus.needsPerson && { wait }) };
+    const { report, absence } = figures;
+    const known = adviceFor(call, loaded, pool, () => report);
+    const needsPerson = report.poolStatus.needsPerson !== undefined;
+    const advice = { ...known, wait: waitOf(figures, known), needsPerson, controllerNamespace: absence?.namespace };
     const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
-    return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport(figures.report, advice) };
+    // Some views show only the first warnings.
+    const warnings = report.warnings.toSorted((a, b) => Number(isAboutProgram(b)) - Number(isAboutProgram(a)));
+    return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport({ ...report, warnings }, advice) };
   });
+
+export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
+
+/** A wait ends by itself only while the pool's program runs, and may not in a pool that needs a person. */
+function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { commands, pool }: Advice): string | undefined {
+  if (absence !== undefined) return `but ${absence.summary}`;
+  if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs a person';
+  if (doubt?.isStale) return 'provided that a controller runs';
+  if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
+  return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
+}
 
 /** Why the pool needs a person, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure. */
 export function needLines({ report: { poolStatus }, advice }: ReportedPool, shown: readonly NodeReport[] = []): readonly string[] {
   const { needsPerson: need } = poolStatus;
   if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  return [`needs a person (${need.code}): ${shorten(sentenceOf(need, { ...advice, wait: () => 'find out why this does not end' }))}`];
+  return [`needs a person (${need.code}): ${shorten(sentenceOf(need, { ...advice, wait: 'find out why this does not end' }))}`];
+}
+
+/** The same for several pools, each by its name. */
+export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
+  pools.flatMap((pool) => needLines(pool).map((line) => `pool ${pool.pool} ${line}`));
+
+/** Why the pool is not complete, if none of its nodes waits for anything. It may have no nodes at all. */
+export function waitLines({ report: { poolStatus, nodes }, advice }: ReportedPool): readonly string[] {
+  const { blocker, needsPerson } = poolStatus;
+  const isSaid = needsPerson !== undefined || nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
+  return blocker === undefined || isSaid ? [] : [`waits (${blocker.code}): ${shorten(sentenceOf(blocker, advice))}`];
 }
 
 /** A plan for nodes without Machines, in the form of the report of a pool with Machines. */
@@ -42,11 +67,17 @@ export const dataOf = (reported: ReportedPool): object => {
 };
 
 /** The lines of `explain` about the limit, for a pool whose report has a budget. */
-export function limitLines({ budget, leader, selection }: ReportedPool['report'] & Pick<PoolReport, 'budget'>, limit: number | string) {
+export function limitLines(
+  { budget, leader, selection, failed: failedNodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>,
+  limit: number | string,
+) {
   const { selected, down } = budget;
+  // A failed node keeps its slot.
+  const failed = Math.min(failedNodes, selected);
+  const parts = [`${selected - failed} selected`, ...(failed > 0 ? [`${failed} failed`] : []), `${down} down`];
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`led by ${leader}`]),
-    `limit: ${limit === '' ? 'none' : limit}; unavailable: ${selected + down} (${selected} selected, ${down} down)`,
+    `limit: ${limit === '' ? 'none' : limit}; unavailable: ${selected + down} (${parts.join(', ')})`,
     `selection: ${selection ?? 'in progress'}`,
   ];
 }

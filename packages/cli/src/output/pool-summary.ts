@@ -3,10 +3,11 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import { wrap } from '../help/help.js';
 import type { ReportedPool } from '../pools/pool.js';
+import { outsideCommands } from './advised-commands.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { needLines, stateOf, targetPhrases } from './pool-report.js';
+import { needLines, stateOf, targetPhrases, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { stagingOfPool } from './staging.js';
 import { spansNamespaces } from './status-tables.js';
@@ -35,9 +36,13 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   const groups = [...grouped(open, ({ waitsFor }) => waitsFor)].sort((a, b) => urgency(b[0]) - urgency(a[0]) || a.length - b.length);
   return [
     bars,
-    pools.flatMap((pool) => needLines(pool, pool.report.nodes).flatMap((line) => wrap(`pool ${pool.pool} ${line}`, width))),
-    warnings.flatMap(([{ detail, help }]) => wrap(`warning: ${detail}; ${help}`, width)),
-    [...stagingOfPool(nodes), ...agentWarnings(nodes, 2)].flatMap((line) => wrap(line, width)),
+    pools.flatMap((pool) =>
+      [...needLines(pool, pool.report.nodes), ...waitLines(pool)].flatMap((line) =>
+        wrap(`pool ${pool.pool} ${line}`, width, outsideCommands),
+      ),
+    ),
+    warnings.flatMap(([{ detail, help }]) => wrap(`warning: ${detail}; ${help}`, width, outsideCommands)),
+    [...stagingOfPool(nodes), ...agentWarnings(nodes, 2)].flatMap((line) => wrap(line, width, outsideCommands)),
     groups.flatMap((group) => groupLines(group, width)),
   ].filter((lines) => lines.length > 0);
 }
@@ -52,7 +57,7 @@ function groupLines(group: readonly [NodeReport, ...NodeReport[]], width: number
   const names = group.map(displayName);
   const heading = (count: number): string => `${first.waitsFor}: ${listed(names, count)}`;
   const example = group.every(({ detail }) => detail === first.detail) ? '' : `${displayName(first)}: `;
-  const [one = '', two, ...rest] = wrap(example + shorten(first.detail), width - 2);
+  const [one = '', two, ...rest] = wrap(example + shorten(first.detail), width - 2, outsideCommands);
   return [
     heading([8, 5, 3, 2].find((count) => heading(count).length <= width) ?? 1),
     `  ${one}`,

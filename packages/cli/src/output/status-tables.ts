@@ -1,11 +1,13 @@
+import { listed } from '@gardener-inplace/api/helpers';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
-import { needLines, stateOf } from './pool-report.js';
+import { needLines, stateOf, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
+import { grouped } from './summarize.js';
 import { kernelsText, poolVersionText, unknown } from './versions.js';
 
 /** One line per pool, then one line per node. Namespaces are shown if there are several. */
@@ -39,16 +41,45 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
     ],
     pools.map((pool) => [...space(pool), ...poolCells(pool), ...kernel(pool), ...target(pool)]),
   );
-  const nodeTable = table(
-    [...titles, 'NAME', 'POOL', ...columns, 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
-    pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, columns)])),
-  );
   const header = pools.flatMap((pool) => [
     ...headerLines(pool),
     ...stagingOfPool(pool.report.nodes, `staging in pool ${pool.pool}`),
     ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5),
   ]);
-  return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable];
+  const { references, footnotes } = longDetails(isWide ? [] : pools);
+  const detailCell = (node: NodeReport): string => references.get(node) ?? shorten(node.detail);
+  const nodeTable = table(
+    [...titles, 'NAME', 'POOL', ...columns, 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
+    pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, columns), detailCell(node)])),
+  );
+  const notes = pools.flatMap(({ pool, report }) => softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`));
+  const footer = [...footnotes, ...notes];
+  return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable, ...(footer.length === 0 ? [] : [footer])];
+}
+
+const longestCell = 100;
+const longestBeginning = 50;
+
+const beginningOf = (text: string): string =>
+  text.length <= longestBeginning ? text : `${text.slice(0, longestBeginning).replace(/ \S*$/, '')} ...`;
+
+/** A long sentence is printed once, outside the table, and in one line so that its command can be copied. */
+function longDetails(pools: readonly ReportedPool[]) {
+  const references = new Map<NodeReport, string>();
+  const footnotes: string[] = [];
+  for (const pool of pools) {
+    const above = needLines(pool, pool.report.nodes);
+    const long = pool.report.nodes.filter(({ detail }) => detail.length > longestCell);
+    for (const same of grouped(long, ({ detail }) => detail)) {
+      const sentence = shorten(same[0].detail);
+      const isAbove = above.some((line) => line.endsWith(sentence));
+      const names = same.map(({ node, missingNode = node }) => missingNode);
+      if (!isAbove) footnotes.push(`(${footnotes.length + 1}) ${listed(names)}: ${sentence}`);
+      const cell = `${beginningOf(same[0].blocker.cause)} (see ${isAbove ? 'above' : `${footnotes.length} below`})`;
+      for (const node of same) references.set(node, cell);
+    }
+  }
+  return { references, footnotes };
 }
 
 /** InPlacePools have no namespace. */
@@ -60,8 +91,7 @@ function headerLines(reported: ReportedPool): readonly string[] {
   const { leader } = report;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
-    ...needLines(reported, report.nodes).map((line) => `pool ${pool} ${line}`),
-    ...softTaintLines(report.nodes).map((line) => `pool ${pool}: ${line}`),
+    ...[...needLines(reported, report.nodes), ...waitLines(reported)].map((line) => `pool ${pool} ${line}`),
     ...report.warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
   ];
 }
@@ -93,5 +123,4 @@ const nodeCells = (pool: ReportedPool, report: NodeReport, columns: readonly Col
   report.phase,
   String(report.isUpdated),
   report.waitsFor,
-  shorten(report.detail),
 ];

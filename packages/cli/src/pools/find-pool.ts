@@ -3,10 +3,11 @@ import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode, type Leader } from '@gardener-inplace/node-state';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import type { ConductorSnapshot, PoolObjects, PoolPolicy } from '@gardener-inplace/rollout';
-import { conductorLease } from '@gardener-inplace/rollout/conductor';
+import { conductorLease, readConductorRecord } from '@gardener-inplace/rollout/conductor';
 import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import type { PodQuestion } from '@gardener-inplace/rollout/reading';
 import type { Call, Name } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import type { Pool, PoolMember } from './pool.js';
@@ -15,6 +16,14 @@ export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as
 
 /** The versions in the config of a pool's agents. That of the operating system comes without its name. */
 export type ConfiguredVersions = Readonly<Record<'kubelet' | 'os', string | undefined>>;
+
+/** A Lease that a running program would have renewed. */
+export interface LapsedLease {
+  readonly namespace: string;
+  readonly name: string;
+  /** Its last renewal, RFC 3339. */
+  readonly since: string;
+}
 
 /** Everything that was read from a cluster or from files. */
 export interface ClusterObjects extends PoolObjects {
@@ -33,6 +42,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly shootInfo?: Readonly<Record<string, string>>;
   /** Which controller runs in each namespace, as far as its Leases show. */
   readonly leaders?: ReadonlyMap<string, Leader | undefined>;
+  /** That of the controller of InPlacePools. Undefined if it is held, or cannot be read. */
+  readonly lapsedController?: LapsedLease | undefined;
   /** By pool. */
   readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** Read only while a rollout is running. */
@@ -55,6 +66,12 @@ export function conductorFacts(
   const { namespace, name } = conductorLease(pool);
   const lease = leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name);
   return { lease, shootInfo, replicas, resourceSlices };
+}
+
+/** Whether a conductor has begun a rollout of the pool, and not ended it. The conductor may have been stopped since. */
+export function isBeingRolled(objects: ClusterObjects, pool: string): boolean {
+  const stored = readConductorRecord(conductorFacts(objects, pool).lease);
+  return stored.ok && stored.value !== undefined && stored.value.endedAt === undefined;
 }
 
 /** The pools that a user can see, in the order of reports and forecasts. */
@@ -131,7 +148,7 @@ export function knownPools(pools: readonly { readonly name: string }[]): string 
 export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] => pools.flatMap((pool) => pool.members());
 
 /** Looks nodes up by name, and throws a `Problem` for one that is in none of the pools. */
-export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember {
+export function indexMembers(call: Pick<Call, 'flags'>, loaded: LoadedPools): (name: string) => PoolMember {
   // Of several pools, the one that has work for the node answers, and a manual one before the others.
   const rankOf = ({ phase, isAuto }: PoolMember): number => (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
   const byName = new Map(
@@ -142,10 +159,11 @@ export function indexMembers(loaded: LoadedPools): (name: string) => PoolMember 
   return (name) => {
     const member = byName.get(name);
     if (member !== undefined) return member;
-    refuseStranded(loaded, name);
+    refuseStranded(call, loaded, name);
     const pools = inPlacePoolsOf(loaded, name);
     const detail = `the pools ${listed(pools)} select the node, and it obeys none that fits this command`;
-    if (pools.length > 1) throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail, help: `run kubectl inplace explain ${name}` });
+    if (pools.length > 1)
+      throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail, help: `run ${commandsFor(call).explain(name)}` });
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${name}`,
       detail: 'the node is not in an in-place pool',
@@ -161,18 +179,18 @@ export function inPlacePoolsOf({ objects: { nodes, inPlacePools = [] } }: Loaded
 }
 
 /** The failed nodes that a deleted InPlacePool has left behind. */
-export function strandedNodes(loaded: LoadedPools) {
+export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
   const { nodes, inPlacePools = [], areInPlacePoolsHidden } = loaded.objects;
   return (areInPlacePoolsHidden === true ? [] : nodes).flatMap((node) => {
     const [name, { phase, marks: found }] = [nameOf(node), decodeNode(node)];
     if (phase !== 'Failed' || planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0) return [];
     const detail = `its update has failed (${found.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
-    const help = `create the pool again, or check the host and run kubectl inplace release ${name} --failed`;
+    const help = `create the pool again, or check the host and run ${commandsFor(call, '').releaseFailed(name)}`;
     return assignmentOf(node, inPlacePools).selectedBy.length > 0 ? [] : { where: `node/${name}`, detail, help };
   });
 }
 
-export function refuseStranded(loaded: LoadedPools, name: string): void {
-  const found = strandedNodes(loaded).find(({ where }) => where === `node/${name}`);
+export function refuseStranded(call: Pick<Call, 'flags'>, loaded: LoadedPools, name: string): void {
+  const found = strandedNodes(call, loaded).find(({ where }) => where === `node/${name}`);
   if (found !== undefined) throw new Problem('NODE_UNKNOWN', found);
 }

@@ -5,6 +5,7 @@ import { advisedForecast } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { drainRisks } from './drain-risks.js';
 import type { LoadedPools } from './find-pool.js';
+import { adviceFor } from './pool-advice.js';
 
 /** A pool with its forecast, as JSON shows it. */
 export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'policy' | 'rollout'> {
@@ -53,7 +54,8 @@ export function forecastPools(
     if (isConducted) warnOfIgnoredKeys(call, policy, `pool ${pool.name}: `);
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
     const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
-    const { namespace, name, advice } = pool;
+    const { namespace, name } = pool;
+    const advice = adviceFor(call, loaded, pool, () => pool.report({}, rollout.now).report);
     return { namespace, pool: name, isConducted, policy: withNamesOnly(policy), rollout: advisedForecast(rollout, advice), risks };
   });
 }

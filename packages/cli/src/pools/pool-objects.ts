@@ -70,7 +70,7 @@ export function tellUnknowns(call: Call, loaded: LoadedPools): void {
   const notes = [hiddenPools(call, loaded) ?? [], loaded.pools.flatMap((pool) => pool.unknowns(call))].flat();
   for (const note of new Set(notes)) writeLine(call.stderr, `note: ${note}`);
   // Files may simply lack the pool.
-  for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(loaded))
+  for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(call, loaded))
     writeLine(call.stderr, `warning: ${where}: ${detail}; ${help}`);
 }
 
@@ -111,8 +111,13 @@ export async function nodesAndPods(
   if (filename === undefined) return (await cluster()).nodesFromCluster(call, wantsPods);
   const objects = await readPoolObjects(call, filename);
   const { nodes, pods = [] } = objects;
-  if (nodes.length === 0) writeLine(call.stderr, `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`);
+  noteMissingNodes(call, objects);
   return { nodes, pods };
+}
+
+export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObjects): void {
+  if (flags.filename !== undefined && objects.nodes.length === 0)
+    writeLine(stderr, `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`);
 }
 
 /** Who works on the pools of the namespace; undefined where nobody tells, as in files. */

@@ -27,7 +27,6 @@ export interface Pool {
   readonly isAuto: boolean | undefined;
   /** Whether `roll` may keep a Lease for it. */
   readonly mayBeConducted: boolean;
-  readonly advice: Advice;
   members(): readonly PoolMember[];
   /** Notes on what the command's answer has to do without. */
   unknowns(call: Call): readonly string[];
@@ -84,6 +83,10 @@ export interface PoolFigures {
   readonly remarks?: readonly string[];
   /** Why the report may be out of date or incomplete. */
   readonly doubt?: Doubt | undefined;
+  /** How it is known that the program which the pool waits for is not running. */
+  readonly absence?: Absence | undefined;
+  /** The program that the rollout waits for, if nothing shows whether it runs. */
+  readonly unseenProgram?: 'roll' | 'its program' | undefined;
   /** The cells of `-o wide` that only some pools have, and the line of `explain` that goes with them. */
   readonly cells: Readonly<Partial<Record<'MACHINE' | 'AGENT', (node: NodeReport) => string>>>;
   nodeLine?(node: NodeReport): string;
@@ -96,12 +99,19 @@ export interface Doubt {
   readonly isStale?: boolean;
 }
 
+/** The report's warning `NOBODY_LEADS` has the details. */
+export interface Absence {
+  /** Such as "no controller is active". */
+  readonly summary: string;
+  /** Of the controller's pods, if they are in the cluster of the nodes. */
+  readonly namespace?: string;
+}
+
 /** What a controller would do now. */
 export interface PoolPlan {
   readonly decisions: readonly Decision[];
   /** Who would carry them out. Undefined if unknown. */
   readonly leader?: Leader | undefined;
-  readonly nodes: readonly NodeReport[];
 }
 
 /** The objects that pause a pool, in the order of the writes: a Lease by an annotation, and the others by `spec.paused`. */

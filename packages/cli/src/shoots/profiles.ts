@@ -98,7 +98,7 @@ export async function readProfiles(call: Call, beside: readonly FileObject[] = [
       const found = name === undefined ? only : given.find(({ value }) => identityOf(value).name === name);
       if (found !== undefined) return resolve(found);
       const detail = name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
-      throw missing(detail, `choose one: kubectl inplace ${call.command} PROFILE`);
+      throw missing(detail, 'add the name of one to this command');
     },
   };
 }

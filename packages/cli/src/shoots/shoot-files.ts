@@ -16,7 +16,7 @@ const namesOf = (shoots: readonly FileObject[]): string => shoots.slice(0, 20).m
  *
  * @throws Problem `WRONG_KIND`, `SHOOT_UNKNOWN`, `SEVERAL_OBJECTS`.
  */
-export function chooseShoot({ command, flags }: Call, objects: readonly FileObject[], name: string | undefined): FileObject {
+export function chooseShoot({ flags }: Call, objects: readonly FileObject[], name: string | undefined): FileObject {
   const shoots = ofKind(objects, 'Shoot');
   const [shoot, second] = shoots.filter(({ value }) => {
     const identity = identityOf(value);
@@ -30,7 +30,7 @@ export function chooseShoot({ command, flags }: Call, objects: readonly FileObje
   throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
     where: (second ?? shoots[0]).where(),
     detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files contain ${namesOf(shoots)}`,
-    help: `choose one: kubectl inplace ${command} SHOOT -n NAMESPACE`,
+    help: 'add the name of one to this command, and its namespace with -n',
   });
 }
 

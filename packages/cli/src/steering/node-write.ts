@@ -3,6 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { NodePatch } from '@gardener-inplace/node-state/marks';
 import type { Cluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
+import type { Call } from '../command-line/command.js';
 import { indexMembers, narrowPools } from '../pools/find-pool.js';
 import type { PoolMember } from '../pools/pool.js';
 
@@ -16,6 +17,7 @@ const attempts = 5;
  * @throws Problem from `decide`, KubeError from the server.
  */
 export async function writeNode(
+  call: Call,
   cluster: Cluster,
   first: PoolMember,
   decide: (member: PoolMember) => NodePatch | undefined,
@@ -34,7 +36,7 @@ export async function writeNode(
       return true;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
-      member = indexMembers(narrowPools(await readVisiblePools(cluster, 'none'), first.pool.name))(member.name);
+      member = indexMembers(call, narrowPools(await readVisiblePools(cluster, 'none'), first.pool.name))(member.name);
     }
   }
 }

@@ -1,6 +1,8 @@
 import { marks as keys, type Node } from '@gardener-inplace/api';
 import { type NodeMarks, transitionFor } from '@gardener-inplace/node-state';
 import { encodeEffects, type NodePatch } from '@gardener-inplace/node-state/marks';
+import type { Call } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 
@@ -10,7 +12,8 @@ import { Problem } from '../problem/problem.js';
  *
  * @throws Problem if the node has not failed.
  */
-export function retryPatch({ name, pool, node, phase, marks, isAuto, target }: PoolMember, now: string): NodePatch | undefined {
+export function retryPatch(call: Call, member: PoolMember, now: string): NodePatch | undefined {
+  const { name, pool, node, phase, marks, isAuto, target } = member;
   const isManaged = target === undefined;
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined) {
@@ -20,7 +23,7 @@ export function retryPatch({ name, pool, node, phase, marks, isAuto, target }: P
       detail: `its update did not fail: it is ${phase}`,
       help: isWaitingForAgent
         ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of the conductor's policy"
-        : `see kubectl inplace explain ${name}`,
+        : `see ${commandsFor(call, pool.namespace).explain(name)}`,
     });
   }
   // machine-controller-manager drains only a selected node, and the label may have been removed since the failure.

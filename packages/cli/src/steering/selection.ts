@@ -1,6 +1,8 @@
 import { marks } from '@gardener-inplace/api';
 import { encodeEffects, type NodePatch } from '@gardener-inplace/node-state/marks';
 import { holdOf } from '@gardener-inplace/rollout';
+import type { Call } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { isGardenlets } from './retry.js';
@@ -12,23 +14,25 @@ import { isGardenlets } from './retry.js';
  * @throws Problem if the node cannot be selected.
  */
 export function selectionPatch(
+  call: Call,
   { name, pool, node, phase, isAuto, isUpdated, marks: found }: PoolMember,
   now: string,
   isContested: boolean,
 ): NodePatch | undefined {
+  const commands = commandsFor(call, pool.namespace);
   const refusal = (code: string, detail: string, help: string): Problem =>
     new Problem(code, { where: `node/${name} of pool ${pool.name}`, detail, help });
-  if (isAuto) throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', 'follow the rollout with kubectl inplace status');
-  if (phase === 'Failed')
-    throw refusal('FAILED', 'its update failed', `see kubectl inplace explain ${name}, then kubectl inplace retry ${name}`);
+  if (isAuto)
+    throw refusal('NOT_MANUAL', 'the pool selects its nodes automatically', `follow the rollout with ${commands.watch(pool.name)}`);
+  if (phase === 'Failed') throw refusal('FAILED', 'its update failed', `see ${commands.explain(name)}, then run ${commands.retry([name])}`);
   const isLeftToGardenlet = (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, found);
   if (phase === 'Idle' || isLeftToGardenlet) {
     if (isUpdated === false)
-      throw refusal('NO_CANDIDATE', 'the node is not a candidate yet', 'try again in a moment; see kubectl inplace status');
+      throw refusal('NO_CANDIDATE', 'the node is not a candidate yet', `try again in a moment; see ${commands.status(pool.name)}`);
     throw refusal(
       'NO_CANDIDATE',
       isUpdated ? 'the node is already up to date' : 'the node is not a candidate',
-      isUpdated ? 'select it when an update is pending' : `see kubectl inplace explain ${name}`,
+      isUpdated ? 'select it when an update is pending' : `see ${commands.explain(name)}`,
     );
   }
   // A conductor drains a node before it selects it.
@@ -38,7 +42,7 @@ export function selectionPatch(
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
   if (hold !== undefined)
-    throw refusal('HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`, `run kubectl inplace release ${name} first`);
+    throw refusal('HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`, `first run ${commands.release([name])}`);
   const metadata = { labels: { [marks.selected]: 'true' }, annotations: { [marks.selectedFor]: pool.name } };
   if (isContested) return { subresource: undefined, body: { metadata: { resourceVersion: node.metadata?.resourceVersion, ...metadata } } };
   return encodeEffects(node, ['add selected'], { vocabulary: 'shipped', now, owner: '' });

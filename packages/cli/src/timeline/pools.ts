@@ -46,7 +46,7 @@ export function forecastPage(
   details: readonly Block[],
   context: string | undefined,
 ): string {
-  const reported = pools[0] === undefined ? [] : reportPools(loaded, {}, pools[0].rollout.now);
+  const reported = pools[0] === undefined ? [] : reportPools({ flags: {} }, loaded, {}, pools[0].rollout.now);
   const messages = new Map(loaded.objects.nodes.map((node) => [node.metadata?.name, decodeNode(node).marks.failureMessage]));
   const timelines = pools.map(({ pool, namespace, policy, rollout }, index): Timeline => ({
     ...rollout,

@@ -4,6 +4,7 @@ import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import { type FieldError, reviewInPlacePool } from '@gardener-inplace/validation';
 import type { FileObject } from '../files/read-objects.js';
 import { deletionWarnings } from '../files/read-policy.js';
+import type { Commands } from '../output/advised-commands.js';
 import { lostFeatures } from '../pools/in-place-facts.js';
 import type { Checked } from './check-object.js';
 
@@ -25,15 +26,15 @@ const withoutPods = 'pods that come before the pool are not checked for lost fea
 /** Checks a pool. `old` is the stored one, whose status says which version is pending. */
 export type PoolCheck = (object: Plain, old: Plain | undefined) => Checked;
 
-export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean): PoolCheck {
+export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean, commands: Commands): PoolCheck {
   const ofKind = <T>(kind: string) => objects.filter((each) => each['kind'] === kind) as readonly T[];
   const nodes = ofKind<Node>('Node');
   const gap = nodes.length === 0 ? withoutNodes : hasLostPods ? withoutPods : undefined;
   const surroundings = { pools: ofKind<InPlacePool>('InPlacePool'), nodes, pods: ofKind<Pod>('Pod'), gap };
-  return (object, old) => checkPool(object, old, surroundings);
+  return (object, old) => checkPool(object, old, surroundings, commands);
 }
 
-function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, gap }: PoolSurroundings): Checked {
+function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, gap }: PoolSurroundings, commands: Commands): Checked {
   const pool = { ...object, ...(old?.['status'] !== undefined && { status: old['status'] }) } as unknown as InPlacePool;
   const { errors, versionErrors, warnings } = reviewInPlacePool(pool, { pools, nodes });
   if (errors.length > 0) return { depth: 'rules', errors };
@@ -56,7 +57,7 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, 
       ...(policy.ok ? [...deletionWarnings(policy.value), ...bareSelector(policy.value.drainPodSelector)] : []).map(
         (warning) => `spec.policy: ${warning}`,
       ),
-      ...lostFeatures({ pool, pools: [pool], nodes, pods }),
+      ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands),
     ],
     note: pool.spec.kubernetesVersion === undefined ? undefined : gap,
   };

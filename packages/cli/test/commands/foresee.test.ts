@@ -18,7 +18,7 @@ describe('explain', () => {
     const all = stdout.split('\n');
     expect(all.slice(0, 4)).toEqual([
       'node/hand-1 of pool hand: Candidate',
-      '  MANUAL: waiting to be selected; use kubectl inplace roll or select',
+      '  MANUAL: waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
       '  machine: machine-hand-1, outdated',
       '  possible transitions:',
     ]);

@@ -76,7 +76,7 @@ describe('§10.6 a watch that ends', () => {
       },
     };
     expect((await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch')).code).toBe(130);
-    expect(pictures[1]).toContain('the pool is paused; run kubectl inplace resume POOL');
+    expect(pictures[1]).toContain('the pool is paused; run kubectl inplace resume ');
     expect(lists).toEqual(one);
   });
 });

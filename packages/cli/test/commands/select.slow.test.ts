@@ -59,7 +59,7 @@ describe('select', () => {
       stderr: lines(
         'error: the pool selects its nodes automatically (NOT_MANUAL)',
         '  where: node/auto-1 of pool auto',
-        '  help: follow the rollout with kubectl inplace status',
+        '  help: follow the rollout with kubectl inplace status auto --watch -n shoot--dev--demo',
       ),
     });
   });
@@ -70,7 +70,7 @@ describe('select', () => {
       lines(
         'error: the node is not a candidate yet (NO_CANDIDATE)',
         '  where: node/hand-1 of pool hand',
-        '  help: try again in a moment; see kubectl inplace status',
+        '  help: try again in a moment; see kubectl inplace status hand -n shoot--dev--demo',
       ),
     );
   });
@@ -84,7 +84,7 @@ describe('select', () => {
       lines(
         'error: its update failed (FAILED)',
         '  where: node/hand-1 of pool hand',
-        '  help: see kubectl inplace explain hand-1, then kubectl inplace retry hand-1',
+        '  help: see kubectl inplace explain hand-1 -n shoot--dev--demo, then run kubectl inplace retry hand-1 -n shoot--dev--demo',
       ),
     );
   });
@@ -137,7 +137,7 @@ describe('select', () => {
     expect(await landscape.inplace('select', 'hand-1', '--yes')).toEqual({
       code: 0,
       stdout: 'node/hand-1 selected\n',
-      stderr: 'note: node/hand-1: the pool is paused; run kubectl inplace resume POOL\n',
+      stderr: 'note: node/hand-1: the pool is paused; run kubectl inplace resume hand -n shoot--dev--demo\n',
     });
   });
 

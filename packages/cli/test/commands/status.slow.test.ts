@@ -17,7 +17,7 @@ it('status and explain show the taint of waiting nodes with its owner', async ()
       await shown('explain', 'auto-1'),
       await shown('explain', 'auto-2'),
     ]).toEqual([
-      'pool auto: new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
+      'note: pool auto: new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
       '  new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
       '  new pods avoid it until it is updated (PreferNoSchedule taint, set by ops)',
       undefined,
@@ -47,7 +47,7 @@ describe('status', () => {
         'NAME     POOL   PHASE       UPDATED   REASON              DETAIL',
         'auto-1   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
         'auto-2   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
-        'hand-1   hand   Candidate   false     MANUAL              waiting to be selected; use kubectl inplace roll or select',
+        'hand-1   hand   Candidate   false     MANUAL              waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
       ),
       stderr: '',
     });
@@ -60,7 +60,7 @@ describe('status', () => {
         'hand   Manual     1       0         0        0             <none>   Waiting   <unknown>   <unknown>',
         '',
         'NAME     POOL   ZONE     MACHINE          KUBELET     OS          PHASE       UPDATED   REASON   DETAIL',
-        'hand-1   hand   zone-1   machine-hand-1   <unknown>   <unknown>   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
+        'hand-1   hand   zone-1   machine-hand-1   <unknown>   <unknown>   Candidate   false     MANUAL   waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
       ),
     );
   });
@@ -148,8 +148,8 @@ describe('status --watch', () => {
     const { code, stderr } = await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch');
     expect({ code, stderr }).toEqual({ code: 130, stderr: '' });
     expect(pictures.map((picture) => picture.split('\n').at(-2))).toEqual([
-      'hand-1   hand   Candidate   false     MANUAL   waiting to be selected; use kubectl inplace roll or select',
-      'hand-1   hand   Candidate   false     PAUSED   the pool is paused; run kubectl inplace resume POOL',
+      'hand-1   hand   Candidate   false     MANUAL   waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
+      'hand-1   hand   Candidate   false     PAUSED   the pool is paused; run kubectl inplace resume hand -n shoot--dev--demo',
     ]);
   });
 

@@ -46,7 +46,7 @@ describe('retry', () => {
       lines(
         'error: its update did not fail: it is Candidate (NOT_FAILED)',
         '  where: node/hand-2 of pool hand',
-        '  help: see kubectl inplace explain hand-2',
+        '  help: see kubectl inplace explain hand-2 -n shoot--dev--demo',
       ),
     );
     expect(decodeNode(landscape.node('hand-1')).phase).toBe('Failed');

@@ -111,7 +111,7 @@ it('waits for a check that only the record names, until a policy replaces it', a
   expect(first.stderr).toMatch(/^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/);
   expect((await shoot.run('explain a')).stdout).toContain('exited with 2');
 
-  const second = await shoot.run('roll gpu --yes', interruptAt('run kubectl inplace roll with --policy'));
+  const second = await shoot.run('roll gpu --yes', interruptAt('to roll with --policy'));
   expect([second.code, shoot.selections]).toEqual([130, []]);
   expect(second.stderr).toContain('(check ceph); run this command again with --policy');
 

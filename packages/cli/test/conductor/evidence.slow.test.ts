@@ -93,7 +93,7 @@ describe('roll', () => {
 
   it.each([
     [1, 'ReplicaSet lab/app has 0 of 1 pods; ', ['a']],
-    [0, 'No node of pool gpu', ['a', 'b']],
+    [0, 'Every node of pool gpu', ['a', 'b']],
   ])('reads a workload that wants %i replicas when its pod does not come back', async (replicas, line, selections) => {
     putPod('ReplicaSet', 'a', running);
     shoot.cluster.store.put(resources.replicaSets, { metadata: { namespace: 'lab', name: 'app', uid: 'app' }, spec: { replicas } });

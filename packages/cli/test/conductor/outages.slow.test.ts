@@ -138,7 +138,7 @@ it.each([
   ['the roles allow it', () => true, 'your roles allow this request'],
   ['the server refuses the review too', refuse, 'check that it is ready'],
 ])('the advice for a lasting 403 is true if %s', async (_, answer, help) => {
-  const { facts } = await throwWithAdvice(forbidden, clusterThat(answer), 'gpu', {}).catch(explainFailure);
+  const { facts } = await throwWithAdvice({ flags: {} }, forbidden, clusterThat(answer), 'gpu', {}).catch(explainFailure);
   expect(facts.help).toContain(help);
 });
 

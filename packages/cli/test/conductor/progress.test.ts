@@ -2,6 +2,7 @@ import { marks } from '@gardener-inplace/api';
 import { planConductor } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
 import { progressView } from '../../src/conductor/progress.js';
+import { conductorAdvice } from '../../src/pools/pool-advice.js';
 import { lines } from '../run-command.js';
 import { candidate, gpuNode } from './shoot-cluster.js';
 
@@ -16,7 +17,8 @@ it('fits 5,000 nodes into a small terminal, failures first', () => {
   );
   const plan = planConductor({ pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] }, { maxUnavailable: 100 }, now);
   const forecast = { endsAt: '2026-11-30T18:50:00Z', left: ['gpu-4999'] };
-  expect(progressView({ pool: 'gpu', plan, forecast, now }, 9, 80)).toBe(
+  const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
+  expect(progressView({ pool: 'gpu', plan, advice, forecast, now }, 9, 80)).toBe(
     lines(
       'gpu [########--------------------------------]',
       '1000 of 5000 nodes up to date, 100 away (limit 100), 1 failed',

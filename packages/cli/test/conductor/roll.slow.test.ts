@@ -24,7 +24,7 @@ it('updates one node after the other, with the expected end and the pods at risk
       '2026-11-30T12:00:00Z node/b selected',
       '2026-11-30T12:00:00Z node/b updated in 0s',
       '2026-11-30T12:00:00Z pool gpu: 2 of 2 nodes up to date, 0 away (limit 1)',
-      'No node of pool gpu is waiting for an update.',
+      'Done. Every node of pool gpu is up to date.',
     ),
   });
 });

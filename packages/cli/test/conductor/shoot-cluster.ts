@@ -32,7 +32,7 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
   const put: ShootCluster['put'] = (...facts) => void cluster.store.put(resources.nodes, gpuNode(...facts));
   const finish = (name: string): void => put(name, {}, 'UpdateSuccessful');
   const run: ShootCluster['run'] = (line, given) =>
-    runCommand([...(typeof line === 'string' ? line.split(' ') : line), '--kubeconfig', kubeconfig], given);
+    runCommand(typeof line === 'string' ? line.split(' ') : line, { ...given, env: { KUBECONFIG: kubeconfig, ...given?.env } });
   const shoot = { cluster, kubeconfig, node, stop, selections, put, finish, run, onSelected: finish };
   const isSelected = (object: Node | undefined): boolean => object?.metadata?.labels?.[marks.selected] !== undefined;
   for (const name of names) put(name, candidate);

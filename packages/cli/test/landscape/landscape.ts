@@ -10,7 +10,7 @@ import { type PoolFixture, namespace } from './pools.js';
 export interface Landscape {
   readonly cluster: TestCluster;
   readonly kubeconfig: string;
-  /** Runs the program with `--kubeconfig` and `-n` filled in. */
+  /** Runs the program with `KUBECONFIG` and `-n` filled in. */
   readonly inplace: (...words: readonly string[]) => Promise<Outcome>;
   readonly inplaceWith: (given: Given, ...words: readonly string[]) => Promise<Outcome>;
   readonly node: (name: string) => Node;
@@ -32,7 +32,7 @@ export async function startLandscape(pools: readonly PoolFixture[]): Promise<Lan
   }
   const node = (name: string): Node => cluster.store.get(resources.nodes, { name }) as Node;
   const inplaceWith: Landscape['inplaceWith'] = (given, command = '', ...words) =>
-    runCommand([command, '--kubeconfig', kubeconfig, '-n', namespace, ...words], given);
+    runCommand([command, '-n', namespace, ...words], { ...given, env: { KUBECONFIG: kubeconfig, ...given.env } });
   return {
     cluster,
     kubeconfig,

@@ -99,7 +99,7 @@ it('explain leads with the failure, and keeps transitions for -o wide', async ()
   expect(await shown('explain gpu-1', items)).toBe(
     lines(
       'node/gpu-1 of pool gpu: Failed',
-      '  FAILED: the node agent reported a failure; fix the cause, then run kubectl inplace retry gpu-1',
+      '  FAILED: the node agent reported a failure; fix the cause, then run kubectl inplace retry gpu-1 -n shoot--dev--demo',
       '  versions: kubelet 1.35.4 -> <unknown>; OS Garden Linux 1592.1 -> <unknown>',
       '  machine: machine-gpu-1, outdated',
     ),

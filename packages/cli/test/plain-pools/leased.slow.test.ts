@@ -65,7 +65,7 @@ describe('a pool under runNodeRollout with a failed node', () => {
       ['status -o html', 0, '0 of 2 up to date'],
       ['explain metal', 0, 'next steps: a person has to act first'],
       ['explain m1', 0, 'run kubectl inplace retry m1'],
-      ['plan', 0, 'Nothing to do right now.'],
+      ['plan', 0, 'pool metal needs a person (FAILED)'],
       ['simulate', 0, 'No node would be updated.'],
       ['drain-check metal', 0, 'Checked 2 nodes.'],
       ['select m2 --yes', 1, 'selects its nodes automatically'],

@@ -42,7 +42,7 @@ describe.each([
 ])('InPlacePools from %s', (_, run) => {
   it.each([
     ['status', /workers +Auto +6 +1 +1 +1 +2 +Failed +1.33.4 +Debian 12 +v2\n/],
-    ['status', /h1 +hand +Candidate +false +MANUAL +waiting to be selected; run kubectl inplace select NODE\n/],
+    ['status', /h1 +hand +Candidate +false +MANUAL +waiting to be selected; run kubectl inplace select h1\n/],
     ['status workers -o wide', /w5 +workers +<none> +1.33.4 +Debian 12 +error +Idle +false +HOST_ERROR/],
     ['status hand -o name', /^node\/both\nnode\/h1\n$/],
     ['status workers -o yaml', /inPlacePool:\n +target: v2\n/],
@@ -56,7 +56,7 @@ describe.each([
     ['simulate workers', /1 +0m +1 +w2\nworkers +2 +10m +1 +w4\n/],
     ['simulate workers --max-unavailable 3', /1 +0m +2 +w2,w4\n/],
     ['simulate workers -o html', /expected back on Nov 30, 12:20:00/],
-    ['lint', /^No problems found\.\n$/],
+    ['lint', /^No label or annotation is stale or contradictory, but:\n/],
     ['features', /7 +<none> +\w/],
   ])('%s shows %s, and speaks of nothing that only Gardener has', async (line, expected) => {
     const { code, stdout, stderr } = await run(line);

@@ -46,7 +46,7 @@ it.each([
   ['retry w1 --yes', 'its update did not fail'],
   ['pause nope', 'available pools: hand, workers'],
   ['roll workers --yes', 'follow the rollout with kubectl inplace status workers --watch'],
-  ['roll hand --yes --follow', 'select nodes with kubectl inplace select'],
+  ['roll hand --yes --follow', 'select nodes as shown by kubectl inplace status hand'],
 ])('%s is refused with "%s"', async (line, text) => {
   expect(await run(line)).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining(text) });
   expect(landscape.node('both').metadata?.labels?.[marks.selected]).toBeUndefined();

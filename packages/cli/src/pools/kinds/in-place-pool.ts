@@ -17,25 +17,27 @@ import {
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { reviewInPlacePool } from '@gardener-inplace/validation';
 import type { Call } from '../../command-line/command.js';
-import { adviceWith, detailOf } from '../../output/advice.js';
+import { commandsFor } from '../../output/advised-commands.js';
 import { limitLines, reportOfPlan } from '../../output/pool-report.js';
 import { shorten, writeLine } from '../../output/sanitize.js';
 import { knownChanges } from '../../output/versions.js';
 import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
 import { lostFeatures } from '../in-place-facts.js';
-import type { Doubt, Pool, PoolFigures } from '../pool.js';
+import type { Absence, Doubt, Pool, PoolFigures } from '../pool.js';
 
-const advice = adviceWith({ select: (node) => `run kubectl inplace select ${node}` });
+/** How long a leader may still write after the last renewal of its Lease. */
+const lastWritesMilliseconds = 15_000;
 
 export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
   const [name, isAuto] = [nameOf(stored), stored.spec.orchestrationType !== 'Manual'];
+  const absence = absenceOf(stored, objects);
   const snapshotWith = (policy?: PoolPolicy) => snapshotOf(stored, objects, policy);
   function drainPolicy(given: PoolPolicy): PoolPolicy | undefined {
     const policy = checkPolicy(ifGiven(given) ?? stored.spec.policy ?? {});
     return policy.ok ? policy.value : undefined;
   }
   const pool: Pool = {
-    ...{ name, kind: 'inplacepool', namespace: '', advice, isAuto, mayBeConducted: false },
+    ...{ name, kind: 'inplacepool', namespace: '', isAuto, mayBeConducted: false },
     members: () =>
       objects.nodes.flatMap((node) => {
         const { obeyed = [] } = assignmentOf(node, objects.inPlacePools ?? []);
@@ -48,18 +50,18 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
         return { name: nameOf(node), pool, node, phase, marks, isAuto, target: marks.claim?.target, drainPolicy };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
-    report: (policy, now) => reportOf(snapshotWith(policy), isAuto, now),
+    report: (policy, now) => reportOf(snapshotWith(policy), isAuto, absence, now),
     history: (policy, now) => rolloutHistory(snapshotWith(policy), { now }),
     forecast(call, options) {
-      warnAhead(call, snapshotWith(options.policy));
+      warnAhead(call, snapshotWith(options.policy), absence);
       return forecastInOrder(stored, objects, options, call.positionals.length === 0);
     },
     plan(call, policy, now) {
       const snapshot = snapshotWith(policy);
-      const { status, decisions, nodes, blocker } = planInPlacePool(snapshot, now);
-      warnAhead(call, snapshot);
-      if (blocker?.code === 'POOL_INVALID') writeLine(call.stderr, `warning: pool ${name}: ${detailOf(blocker)}`);
-      return { decisions: [...recording(stored, status), ...decisions], nodes };
+      const { status, decisions, blocker } = planInPlacePool(snapshot, now);
+      warnAhead(call, snapshot, absence);
+      if (blocker?.code === 'POOL_INVALID') writeLine(call.stderr, `warning: pool ${name}: ${shorten(blocker.detail)}`);
+      return { decisions: [...recording(stored, status), ...decisions] };
     },
     pause: () => ({ store: 'target', resource: resources.inPlacePools, objects: [stored] }),
     setAside: (...request) => setAsideWrite(snapshotWith(), ...request),
@@ -89,17 +91,33 @@ function errorsInStatus(pool: InPlacePool): readonly { readonly field: string; r
 
 function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
   const seen = status?.observedGeneration;
-  if (seen !== undefined && seen >= (metadata?.generation ?? 0)) return undefined;
+  // Only a manifest that has not been applied has no generation.
+  if (metadata?.generation === undefined || (seen !== undefined && seen >= metadata.generation)) return undefined;
   const detail = `no controller has seen ${seen === undefined ? '' : 'the last change of '}this pool`;
   return { detail, help: 'check that gardener-inplace-controller is running with inPlacePools: true', isStale: true };
 }
 
-function reportOf(snapshot: Snapshot, isAuto: boolean, now: string): PoolFigures {
+function absenceOf({ status }: InPlacePool, { lapsedController: lease }: ClusterObjects): (Absence & Doubt) | undefined {
+  if (lease === undefined) return undefined;
+  // A controller without leader election may have followed the one that left the Lease behind.
+  const isAfterLease = (time = ''): boolean => Date.parse(time) > Date.parse(lease.since) + lastWritesMilliseconds;
+  if (status?.conditions?.some(({ lastTransitionTime }) => isAfterLease(lastTransitionTime))) return undefined;
+  const summary = 'no controller is active';
+  const detail = `${summary}: the Lease ${lease.namespace}/${lease.name} was last renewed at ${lease.since}`;
+  return { summary, detail, help: 'find out why', namespace: lease.namespace };
+}
+
+function reportOf(snapshot: Snapshot, isAuto: boolean, absence: (Absence & Doubt) | undefined, now: string): PoolFigures {
   const { pool, review } = snapshot;
   const plan = planInPlacePool(snapshot, now);
   const { budget, versions, checks, nodes } = plan;
   const doubt = doubtAbout(pool);
-  const report = { budget, ...reportOfPlan(plan, doubt), ...(versions && { versions: knownChanges(versions) }), ...(checks && { checks }) };
+  const report = {
+    budget,
+    ...reportOfPlan(plan, absence ?? doubt),
+    ...(versions && { versions: knownChanges(versions) }),
+    ...(checks && { checks }),
+  };
   const shown = new Set(nodes.map(({ node }) => node));
   const answers = snapshot.nodes.flatMap((node) => {
     const found = shown.has(nameOf(node)) ? hostReportOf(poolView(node, nameOf(pool)).node) : undefined;
@@ -108,7 +126,7 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, now: string): PoolFigures
   const byNode = Object.fromEntries(answers);
   const limit = isAuto ? budget.maxUnavailable + budget.surge : '';
   return {
-    ...{ report, doubt },
+    ...{ report, doubt, absence },
     moreData(node) {
       const hostReports = Object.fromEntries(answers.filter(([name]) => name === (node ?? name)));
       return { inPlacePool: { target: pool.spec.target, warnings: review.warnings, hostReports } };
@@ -127,12 +145,14 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, now: string): PoolFigures
 }
 
 /** For commands that look ahead: whether a controller is at work, what the rules warn of, and which pods the new kubelets would affect. */
-function warnAhead({ stderr }: Call, snapshot: Snapshot): void {
+function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): void {
+  const { stderr } = call;
   const { pool, review } = snapshot;
   const doubt = doubtAbout(pool);
-  if (doubt !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${doubt.detail}; ${doubt.help}`);
+  const note = absence?.detail ?? (doubt && `${doubt.detail}; ${doubt.help}`);
+  if (note !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${note}`);
   const refused = review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`);
-  for (const warning of [...refused, ...review.warnings, ...lostFeatures(snapshot)])
+  for (const warning of [...refused, ...review.warnings, ...lostFeatures(snapshot, commandsFor(call, ''))])
     writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
 }
 

@@ -2,23 +2,28 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '@gardener-inplace/node-state';
-import { forecastPool, nodePools, planNodes, type PoolPolicy, rolloutHistory, setAsideWrite } from '@gardener-inplace/rollout';
+import {
+  forecastPool,
+  nodePools,
+  type NodesPlan,
+  planNodes,
+  type PoolPolicy,
+  rolloutHistory,
+  setAsideWrite,
+} from '@gardener-inplace/rollout';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
-import { adviceWith } from '../../output/advice.js';
 import { reportOfPlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';
-import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
-import type { Doubt, Pause, Pool, PoolFigures } from '../pool.js';
+import { type ClusterObjects, ifGiven, type LapsedLease, uncheckedPods } from '../find-pool.js';
+import type { Absence, Doubt, Pause, Pool, PoolFigures } from '../pool.js';
 import { emptyPool } from './nodes-alone.js';
-
-const advice = adviceWith({
-  record: (help) => `it is the annotation inplace.gardener.cloud/nodes-record of the pool's Lease; ${help}`,
-});
 
 export interface LeasedSource extends LeasedPool {
   readonly namespace: string;
   readonly name: string;
   readonly lease: Pause['objects'][number];
+  /** The Lease that its program renews while it calls `update`. */
+  readonly lapsed?: LapsedLease | undefined;
 }
 
 export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool {
@@ -40,10 +45,12 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
 
   function report(policy: PoolPolicy, now: string): PoolFigures {
     const doubt = doubtAbout(source, objects.nodes);
-    const own = reportOfPlan(planWith(policy, now), doubt);
+    const absence = source.lapsed && absenceOf(source.lapsed);
+    const own = reportOfPlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
     const [away, limit] = [alone.members.filter((each) => each.away).length, (ifGiven(policy) ?? source.policy).maxUnavailable ?? 1];
     return {
       ...{ report: { ...own, isComplete: own.isComplete && doubt === undefined }, doubt, target },
+      ...{ absence, unseenProgram: 'its program' },
       moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
       ...{ total: own.nodes.length, away, limit, limitLines: [`limit: ${limit}; unavailable: ${away}`], cells: {} },
     };
@@ -51,7 +58,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
 
   const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
   const pool: Pool = {
-    ...{ name, kind: 'lease', namespace, advice, isAuto: true, mayBeConducted: false, report },
+    ...{ name, kind: 'lease', namespace, isAuto: true, mayBeConducted: false, report },
     members: () =>
       nodes.map((node) => {
         const state = decodeNode(node);
@@ -75,6 +82,23 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     },
   };
   return pool;
+}
+
+function absenceOf({ namespace, name, since }: LapsedLease): Absence & Doubt {
+  const summary = "the pool's program is not active";
+  const detail = `${summary}: it began an update, and last renewed the Lease ${namespace}/${name} at ${since}`;
+  return { summary, detail, help: 'start it again, or read its log' };
+}
+
+/** The planner's help for an empty pool is meant for the author of a program. */
+function withHelpForLabels(plan: NodesPlan, { labels }: LeasedPool): NodesPlan {
+  const { poolStatus } = plan;
+  if (plan.nodes.length > 0 || poolStatus.blocker?.code !== 'NOTHING_TO_SELECT') return plan;
+  const help = `check that nodes have the labels ${Object.entries(labels)
+    .map((label) => label.join('='))
+    .join()}`;
+  const blocker = { ...poolStatus.blocker, help, detail: `${poolStatus.blocker.cause}; ${help}` };
+  return { ...plan, poolStatus: { ...poolStatus, blocker, needsPerson: poolStatus.needsPerson && blocker } };
 }
 
 function doubtAbout({ doubt, labels }: LeasedPool, nodes: readonly Node[]): Doubt | undefined {

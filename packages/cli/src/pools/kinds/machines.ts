@@ -17,12 +17,13 @@ import {
 } from '@gardener-inplace/rollout';
 import { recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
 import { forGardener } from '../../files/read-policy.js';
-import { advice } from '../../output/advice.js';
 import { limitLines } from '../../output/pool-report.js';
 import { withConfiguredTarget } from '../../output/versions.js';
-import { type ClusterObjects, conductorFacts, ifGiven } from '../find-pool.js';
+import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled } from '../find-pool.js';
 import type { Pool, PoolFigures } from '../pool.js';
 import { hiddenLease } from './nodes-alone.js';
+
+const nobodyLeads = { summary: 'no controller is active' };
 
 export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const { namespace, name, snapshot } = source;
@@ -30,7 +31,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const facts = conductorFacts(objects, name);
   const holder = recordHolder(snapshot.deployments);
   const pool: Pool = {
-    ...{ name, kind: 'machinedeployment', namespace, advice, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
+    ...{ name, kind: 'machinedeployment', namespace, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
     members: () =>
       view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
         if (node === undefined || state === undefined) return [];
@@ -52,7 +53,6 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
     plan: (_, policy, now) => ({
       decisions: planPool(snapshot, forGardener(policy), now),
       leader: snapshot.leader,
-      nodes: explain(snapshot, policy, now).nodes,
     }),
     pause: () => ({
       store: 'control',
@@ -76,12 +76,14 @@ function reportOf(source: NamedPool, isAuto: boolean, objects: ClusterObjects, p
   const { replicas, selected, down, maxUnavailable, surge } = report.budget;
   // Gardener allows no limit in a manual pool.
   const limit = isAuto ? maxUnavailable + surge : (conducted?.limit ?? '');
-  const unreadable = { detail: 'some objects cannot be read', help: `see kubectl inplace explain ${name}` };
+  const unreadable = { detail: 'some objects cannot be read', help: 'fix what -o yaml lists under "unreadable"' };
   return {
     moreData: (node) => (node === undefined && conducted?.limit !== undefined ? { conductorLimit: conducted.limit } : {}),
     ...{ report, total: replicas, away: selected + down, limit },
     limitLines: limitLines(report, isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit),
     doubt: report.unreadable.length > 0 ? unreadable : !isAuto && objects.areLeasesHidden === true ? hiddenLease : undefined,
+    absence: report.leader === 'nobody' ? nobodyLeads : undefined,
+    unseenProgram: !isAuto && isBeingRolled(objects, name) ? 'roll' : undefined,
     cells: { MACHINE: ({ machine }) => machine },
     nodeLine: ({ machine, isUpdated }) => `machine: ${machine}, ${isUpdated ? 'up to date' : 'outdated'}`,
   };

@@ -3,9 +3,8 @@ import { explainNodePool, forecastPool, type NodePool, rolloutHistory, setAsideW
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
 import { forGardener } from '../../files/read-policy.js';
-import { advice } from '../../output/advice.js';
 import { unknown, withConfiguredTarget } from '../../output/versions.js';
-import { type ClusterObjects, conductorFacts, ifGiven, uncheckedPods } from '../find-pool.js';
+import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled, uncheckedPods } from '../find-pool.js';
 import type { Pool } from '../pool.js';
 
 /** What a command has to assume about a pool that has no conductor either. */
@@ -37,7 +36,7 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
     return isWide ? "no machines are visible, and nodes do not show a pool's strategy, limit or timeouts" : undefined;
   }
   const pool: Pool = {
-    ...{ name, kind: undefined, namespace: '', advice, isAuto: undefined, mayBeConducted: true },
+    ...{ name, kind: undefined, namespace: '', isAuto: undefined, mayBeConducted: true },
     members: () =>
       source.members.map((member) => ({
         ...{ ...member, pool, isAuto: undefined },
@@ -52,6 +51,7 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
       const { nodes, away, limit = unknown } = report;
       return {
         ...{ report, total: nodes.length, away, limit, doubt },
+        unseenProgram: isBeingRolled(objects, name) ? 'roll' : undefined,
         limitLines: [`limit: ${limit}; unavailable: ${away}`],
         cells: { MACHINE: ({ machine }) => machine },
       };

@@ -1,0 +1,60 @@
+// Every command that a message advises. Each repeats the flags that say which cluster or files are meant, so that it can be pasted.
+import { marks } from '@gardener-inplace/api';
+import type { SetAside } from '@gardener-inplace/rollout';
+import type { Call } from '../command-line/command.js';
+
+type Words = readonly string[];
+
+/** Keeps a line short in a large pool. The next report names the rest. */
+const mostNodes = 10;
+
+/** Names may come from files, and paths may have spaces. */
+const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`);
+const lineOf = (...words: Words): string => words.map(quoted).join(' ');
+const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
+
+function namespaceFlags({ flags }: Pick<Call, 'flags'>, ofPool: string | undefined): Words {
+  if (ofPool === undefined) return flags['all-namespaces'] ? ['-A'] : flag('-n', flags.namespace);
+  const isOfContext = flags.namespace === undefined && !flags['all-namespaces'] && flags.filename === undefined;
+  return isOfContext ? [] : flag('-n', ofPool);
+}
+
+/** @param namespace of the pool that the advice is about, which is empty if it has none. Default: as in the call. */
+export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
+  const { kubeconfig, context, 'target-kubeconfig': target, filename, recursive, policy } = call.flags;
+  const control = [...flag('--kubeconfig', kubeconfig), ...flag('--context', context)];
+  const cluster = [...namespaceFlags(call, namespace), ...control, ...flag('--target-kubeconfig', target)];
+  // What came through stdin cannot be read again.
+  const files = filename?.some((paths) => paths.split(',').includes('-')) ? undefined : filename;
+  const source = files === undefined ? cluster : [...files.flatMap((path) => ['-f', path]), ...(recursive ? ['-R'] : [])];
+
+  const inCluster = (...words: Words): string => lineOf('kubectl', 'inplace', ...words, ...cluster);
+  const reading = (...words: Words): string =>
+    lineOf('kubectl', 'inplace', ...words, ...source, ...flag('--policy', policy === '-' ? undefined : policy));
+  const kubectl = (...words: Words): string => lineOf('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
+  const some = (nodes: Words): Words => nodes.slice(0, mostNodes);
+  return {
+    status: (pool?: string) => reading('status', ...(pool === undefined ? [] : [pool])),
+    watch: (pool: string) => inCluster('status', pool, '--watch'),
+    explain: (name: string) => reading('explain', name),
+    drainCheck: (name: string) => reading('drain-check', name),
+    features: (version: string) => lineOf('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
+    agentRoles: (pool: string) => lineOf('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
+    retry: (nodes: Words) => inCluster('retry', ...some(nodes)),
+    release: (nodes: Words) => inCluster('release', ...some(nodes)),
+    releaseFailed: (node: string) => inCluster('release', node, '--failed'),
+    resume: (pool: string) => inCluster('resume', pool),
+    roll: (pool: string) => inCluster('roll', pool),
+    select: (node: string, pool?: string) => inCluster('select', node, ...flag('--pool', pool)),
+    setAside: (name: string, as: SetAside['as'], pool?: string) => inCluster('set-aside', name, '--because', as, ...flag('--pool', pool)),
+    undoSetAside: (name: string, pool?: string) => inCluster('set-aside', name, '--undo', ...flag('--pool', pool)),
+    deselect: (nodes: Words) => kubectl('label', 'node', ...some(nodes), `${marks.selected}-`),
+    describe: (nodes: Words) => kubectl('describe', 'node', ...some(nodes)),
+    pods: (where: string) => kubectl('get', 'pods', '-n', where),
+  };
+}
+
+/** Where a sentence may be wrapped: not within a command, which ends with a comma, a semicolon or the sentence. */
+export const outsideCommands = /(?<!\bkubectl[^;,]*) /;
+
+export type Commands = ReturnType<typeof commandsFor>;
