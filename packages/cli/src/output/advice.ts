@@ -8,14 +8,14 @@ import {
   type PoolWarning,
   type RolloutForecast,
 } from '@gardener-inplace/rollout';
-import type { Pool } from '../pools/pool.js';
+import type { PoolKind } from '../command-line/command.js';
 import type { Commands } from './advised-commands.js';
 import { shorten } from './sanitize.js';
 
 /** What advice has to know of a pool. The functions are called only if a sentence needs them. */
 export interface Advice {
   readonly commands: Commands;
-  readonly pool: Pick<Pool, 'name' | 'kind'>;
+  readonly pool: { readonly name: string; readonly kind: PoolKind | undefined };
   /** The pool as an argument that means no other pool. */
   argument(): string;
   /** The failed nodes, each with what its own line advises. */

@@ -68,12 +68,12 @@ export const dataOf = (reported: ReportedPool): object => {
 
 /** The lines of `explain` about the limit, for a pool whose report has a budget. */
 export function limitLines(
-  { budget, leader, selection, failed: failedNodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>,
+  { budget, leader, selection, nodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>,
   limit: number | string,
 ) {
   const { selected, down } = budget;
   // A failed node keeps its slot.
-  const failed = Math.min(failedNodes, selected);
+  const failed = Math.min(selected, nodes.filter(({ phase, waitsFor }) => phase === 'Failed' && waitsFor !== 'SET_ASIDE').length);
   const parts = [`${selected - failed} selected`, ...(failed > 0 ? [`${failed} failed`] : []), `${down} down`];
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`led by ${leader}`]),
