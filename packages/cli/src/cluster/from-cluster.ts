@@ -1,8 +1,7 @@
 import { type Machine, type MachineDeployment, type MachineSet, type Node, type Pod, resources } from '@gardener-inplace/api';
 import type { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
-import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
-import type { MachineObjects } from '../pools/machine-names.js';
+import type { LoadedPools, MachineObjects, NeededPods } from '../pools/find-pool.js';
 import { withCluster } from './cluster.js';
 import { withLister } from './lists.js';
 import { readLeaders } from './programs.js';

@@ -52,6 +52,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly replicas?: Readonly<Record<string, number>>;
 }
 
+export type MachineObjects = Pick<PoolObjects, 'deployments' | 'machineSets' | 'machines'>;
+
 /** Which pods a command reads from a cluster: all, none, or those that its question needs. */
 export type NeededPods = 'all' | 'none' | Omit<PodQuestion, 'now'>;
 
@@ -107,7 +109,7 @@ export const narrowPools = (loaded: LoadedPools, wanted: Name | string | undefin
 type NamedPool = Pick<Pool, 'name'> & Partial<Pick<Pool, 'kind' | 'namespace'>>;
 
 /** Pools of different kinds or namespaces may have the same name. */
-export const hasName = (pool: NamedPool, { name, kind = 'pool', namespace }: Name): boolean =>
+const hasName = (pool: NamedPool, { name, kind = 'pool', namespace }: Name): boolean =>
   pool.name === name && (kind === 'pool' || kind === pool.kind) && (namespace === undefined || namespace === pool.namespace);
 
 /** The same for one list of pools. */

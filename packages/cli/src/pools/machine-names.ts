@@ -1,14 +1,12 @@
 // `plan`, `pause` and `explain` print the names of Machines, MachineSets and MachineDeployments. Commands work on nodes and pools.
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import type { PoolObjects } from '@gardener-inplace/rollout';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Call, Name } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import type { Input } from '../run-options.js';
-
-export type MachineObjects = Pick<PoolObjects, 'deployments' | 'machineSets' | 'machines'>;
+import type { MachineObjects } from './find-pool.js';
 
 /** Replaces such names with those of their node or pool. The call that it returns can read stdin again. */
 export async function lookUpMachines(
