@@ -30,7 +30,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
 
   const onFailure = (err: unknown): void => log.warn({ err }, 'Lease could not be renewed');
   const elector =
-    config.leaderElection === false ? undefined : createLeaderElector({ client: control, namespace, name: leaseName, onFailure });
+    config.leaderElection === false ? undefined : createLeaderElector({ client: control, namespace, name: leaseName, clock, onFailure });
   metrics.setLeader(leaseName, false);
 
   let cacheCheck = (): string | undefined => 'the rights are not checked yet';

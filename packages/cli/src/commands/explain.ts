@@ -6,7 +6,7 @@ import { readPolicy } from '../files/read-policy.js';
 import { sentenceKeyOf, sentenceOf } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
-import { checkLines, dataOf, isAboutProgram, needLines, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
+import { checkLines, dataOf, isAboutProgram, needLines, reasonOf, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { shorten } from '../output/sanitize.js';
@@ -66,7 +66,7 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
     .sort((a, b) => rankOf(a.report) - rankOf(b.report));
   if (first !== undefined) {
     const { pool, report } = first;
-    const also = others.map((each) => `  also in pool ${each.pool.pool}: ${each.report.waitsFor}: ${shorten(each.report.detail)}`);
+    const also = others.map((each) => `  also in pool ${each.pool.pool}: ${reasonOf(each.report)}: ${shorten(each.report.detail)}`);
     const next = possibleTransitions(report.phase);
     const warnings = pool.report.warnings.filter((warning) => warning.nodes?.includes(subject) || isAboutProgram(warning));
     return {
@@ -98,9 +98,9 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     lines.length <= limit ? lines : [...lines.slice(0, limit), `  and ${lines.length - limit} more; use -o wide to list them all`];
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
     grouped(sameCode, sentenceKeyOf).map((same) => {
-      const [{ waitsFor, blocker }] = same;
+      const [{ blocker }] = same;
       const names = same.map(({ node, missingNode = node }) => missingNode);
-      return `  ${waitsFor}: ${listed(same.map(displayName), limit)}: ${shorten(sentenceOf(blocker, advice, names))}`;
+      return `  ${reasonOf(same[0])}: ${listed(same.map(displayName), limit)}: ${shorten(sentenceOf(blocker, advice, names))}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
@@ -110,7 +110,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     ...checkLines(report),
     ...atMost([...warnings.map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
-    ...grouped(nodes, ({ waitsFor }) => waitsFor).flatMap((sameCode) => atMost(reasonLines(sameCode))),
+    ...grouped(nodes, reasonOf).flatMap((sameCode) => atMost(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
     ...atMost(nextSteps(report)),
   ];
@@ -133,7 +133,7 @@ function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transit
   const { until } = report.blocker;
   return [
     `node/${report.missingNode ?? report.node} of pool ${pool.pool}: ${phase}`,
-    `  ${waitsFor}: ${shorten(detail)}`,
+    `  ${reasonOf(report)}: ${shorten(detail)}`,
     ...(until === undefined ? [] : [`  until: ${until}`]),
     ...needLines(pool, [report]).map((line) => `  its pool ${line}`),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),

@@ -6,6 +6,7 @@ import {
   type EventRecorder,
   type Metrics,
   missingAccess,
+  type Occurrence,
   startProbeServer,
 } from '@gardener-inplace/kube-runtime';
 import type { Cluster } from '../cluster/cluster.js';
@@ -48,7 +49,13 @@ const flushMilliseconds = 5000;
 /** A server that has just restarted must not cause the warning. */
 const patienceMilliseconds = 10_000;
 
-/** Records Events while `work` runs. Older manifests do not allow that, which only deserves a warning. */
+/** Events expire after an hour, so the log has them too. */
+function eventLine({ type, reason, regarding, note }: Occurrence): string {
+  const subject = `${regarding.kind?.toLowerCase()}/${regarding.metadata?.name}`;
+  return `${type === 'Warning' ? 'warning' : 'note'}: Event ${reason} on ${subject}: ${note}`;
+}
+
+/** Records and logs Events while `work` runs. Older manifests do not allow that, which only deserves a warning. */
 export async function withEvents<T>(call: Call, { target, options }: Cluster, work: (recorder?: EventRecorder) => Promise<T>): Promise<T> {
   if (call.flags['probe-port'] === undefined) return work();
   const missing = await Promise.all(
@@ -61,8 +68,12 @@ export async function withEvents<T>(call: Call, { target, options }: Cluster, wo
       `warning: may not record Events in ${refused.join(' and ')}; generate and apply the conductor's manifests again`,
     );
   const recorder = createEventRecorder({ client: target, reportingController: 'inplace.gardener.cloud/conductor' });
+  const record: EventRecorder['record'] = (event) => {
+    writeLine(call.stderr, eventLine(event));
+    recorder.record(event);
+  };
   try {
-    return await work(recorder);
+    return await work({ ...recorder, record });
   } finally {
     await recorder.stop(AbortSignal.timeout(flushMilliseconds));
   }

@@ -135,7 +135,7 @@ export class Reporter {
       this.log(`node/${name} waits: ${detail}`);
     const isKeptBack = state !== 'failed' && state !== 'waiting' && blocker !== undefined;
     if (this.isNew(`verdict/${name}`, isKeptBack && !awaitsAnswer(blocker) ? detail : undefined))
-      this.log(`node/${name} is not back: ${detail}`);
+      this.log(`node/${name} ${blocker?.shownAs === 'STARTING' ? 'waits' : 'is not back'}: ${detail}`);
     if (state === 'done' && this.running.has(name)) {
       const update = record?.finished.findLast(({ node }) => node === name);
       const took = update?.endedAt && durationText(Date.parse(update.endedAt) - Date.parse(update.startedAt));

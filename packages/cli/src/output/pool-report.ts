@@ -20,6 +20,9 @@ export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, poli
     return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport({ ...report, warnings }, advice) };
   });
 
+/** The code of a node in text output. */
+export const reasonOf = ({ blocker, waitsFor }: NodeReport): string => blocker.shownAs ?? waitsFor;
+
 export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
 
 /** A wait ends by itself only while the pool's program runs, and may not in a pool that needs a person. */
@@ -46,7 +49,7 @@ export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
 export function waitLines({ report: { poolStatus, nodes }, advice }: ReportedPool): readonly string[] {
   const { blocker, needsPerson } = poolStatus;
   const isSaid = needsPerson !== undefined || nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
-  return blocker === undefined || isSaid ? [] : [`waits (${blocker.code}): ${shorten(sentenceOf(blocker, advice))}`];
+  return blocker === undefined || isSaid ? [] : [`waits (${blocker.shownAs ?? blocker.code}): ${shorten(sentenceOf(blocker, advice))}`];
 }
 
 /** A plan for nodes without Machines, in the form of the report of a pool with Machines. */

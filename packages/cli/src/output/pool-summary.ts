@@ -7,7 +7,7 @@ import { outsideCommands } from './advised-commands.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { needLines, stateOf, targetPhrases, waitLines } from './pool-report.js';
+import { needLines, reasonOf, stateOf, targetPhrases, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { stagingOfPool } from './staging.js';
 import { spansNamespaces } from './status-tables.js';
@@ -33,7 +33,7 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   );
   const nodes = pools.flatMap(({ report }) => report.nodes);
   const open = nodes.filter(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
-  const groups = [...grouped(open, ({ waitsFor }) => waitsFor)].sort((a, b) => urgency(b[0]) - urgency(a[0]) || a.length - b.length);
+  const groups = [...grouped(open, reasonOf)].sort((a, b) => urgency(b[0]) - urgency(a[0]) || a.length - b.length);
   return [
     bars,
     pools.flatMap((pool) =>
@@ -55,7 +55,7 @@ export const displayName = ({ node, machine }: NodeReport): string => node || ma
 function groupLines(group: readonly [NodeReport, ...NodeReport[]], width: number): readonly string[] {
   const [first] = group;
   const names = group.map(displayName);
-  const heading = (count: number): string => `${first.waitsFor}: ${listed(names, count)}`;
+  const heading = (count: number): string => `${reasonOf(first)}: ${listed(names, count)}`;
   const example = group.every(({ detail }) => detail === first.detail) ? '' : `${displayName(first)}: `;
   const [one = '', two, ...rest] = wrap(example + shorten(first.detail), width - 2, outsideCommands);
   return [

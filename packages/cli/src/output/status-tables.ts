@@ -3,7 +3,7 @@ import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
-import { needLines, stateOf, waitLines } from './pool-report.js';
+import { needLines, reasonOf, stateOf, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
@@ -122,5 +122,5 @@ const nodeCells = (pool: ReportedPool, report: NodeReport, columns: readonly Col
   ...columns.map((title) => cellOf(pool, title)?.(report) ?? ''),
   report.phase,
   String(report.isUpdated),
-  report.waitsFor,
+  reasonOf(report),
 ];

@@ -124,10 +124,10 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
     log[level](fields, headlines[occasion]);
   }
   // Events with the same action become a series, which keeps its first note.
-  const stopped = (regarding: KubeObject | undefined, blocker: Blocker): void =>
+  const stopped = (regarding: KubeObject | undefined, blocker: NonNullable<PoolStatus['needsPerson']>): void =>
     record('stopped', regarding, `${blocker.code}: ${blocker.detail}`, {
       action: `StoppingFor${reasonOf(blocker)}`,
-      node: blocker.action?.node,
+      node: blocker.node,
     });
   // A node that is lost has only its name.
   const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });

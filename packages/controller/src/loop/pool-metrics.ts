@@ -52,7 +52,7 @@ export function createPoolMetrics(metrics: Metrics): PoolMetrics {
   }
 
   function setBlocker(pool: string, blocker: Blocker | undefined): void {
-    gauges.blocker.replace(pool, blocker === undefined ? [] : [[1, { reason: labelOf(blocker.code) }]]);
+    gauges.blocker.replace(pool, blocker === undefined ? [] : [[1, { reason: labelOf(blocker.shownAs ?? blocker.code) }]]);
   }
 
   return {

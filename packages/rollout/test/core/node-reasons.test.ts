@@ -21,7 +21,7 @@ function started(kind: Kind): Rollout {
 
 describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
   it('gives a reason to the node that is being updated, and to none that waits', () => {
-    expect(reasonsOf(started(kind))).toEqual([`${first} updating AGENT`]);
+    expect(reasonsOf(started(kind))).toEqual([`${first} updating UPDATING`]);
   });
 
   it('names a failed node as what needs a person', () => {

@@ -37,12 +37,14 @@ function isOutOfService({ state, member, doubt }: Line): boolean {
   return member.isLent !== true && (!member.isReady || member.marks.cordoned);
 }
 
+const shownCode = ({ code, shownAs }: Blocker): Blocker['code'] => shownAs ?? code;
+
 /** The usual reason of a node that is not being updated is the pool's, or that it is up to date. Neither says why it is unavailable. */
 function whyUnavailable({ setAside }: RolloutContext, { name, state, member, isStarting, reason }: Line): Blocker['code'] {
   if (isStarting === true) return 'SLOT';
-  if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) return reason().code;
+  if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) return shownCode(reason());
   if (!member.isReady) return 'NOT_READY';
-  return member.marks.cordonOwner === undefined ? 'FOREIGN_CORDON' : reason().code;
+  return member.marks.cordonOwner === undefined ? 'FOREIGN_CORDON' : shownCode(reason());
 }
 
 /** The pool's blocker names only one of its ill nodes. */

@@ -37,7 +37,8 @@ export interface PoolStatus {
     /** Why it failed. */
     readonly detail?: string;
     /**
-     * The code of why it has failed, is ill or is unavailable. Absent for a node that only waits, and in a pool that is done. Of the
+     * The code, as people are shown it, of why it has failed, is ill or is unavailable.
+     * Absent for a node that only waits, and in a pool that is done. Of the
      * nodes that have not failed and are not ill, at most 100 have it.
      */
     readonly reason?: Blocker['code'];
@@ -65,7 +66,7 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
     const stuck = cause && ('reason' in cause ? named(cause) : cause);
     const problem = urgent ?? (stuck && { ...stuck, ...asStuck(stuck) });
-    const needsPerson = problem && about(problem, problem.action?.node);
+    const needsPerson = problem && about(withoutShownAs(problem), problem.action?.node);
     const reasons = isComplete ? undefined : nodeReasons(rollout, input.starts, lines);
     const nodes = lines.map(({ name, phase, state, reason }) => {
       if (state !== 'failed') return { name, phase, state, ...reasons?.get(name) };
@@ -133,6 +134,9 @@ function urgentCause(rollout: RolloutContext, { stop, starts, alarm }: StatusInp
   }
   return alarm ?? starts?.alarm ?? awaitedAgreement(rollout, starts);
 }
+
+/** What needs a person is no ordinary wait. */
+const withoutShownAs = ({ shownAs: _, ...blocker }: Blocker): Blocker => blocker;
 
 /** Notes which node a blocker is about, unless that is noted already. */
 const about = (blocker: Blocker, node: string | undefined): NonNullable<PoolStatus['needsPerson']> =>
