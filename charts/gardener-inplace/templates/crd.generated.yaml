@@ -39,11 +39,11 @@ spec:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
             spec:
-              description: Which nodes, what they are to run, and how they get there. Every node can read it, so it must hold no secrets.
+              description: Which nodes, what they are to run, and how they get there. Commands are a program and its arguments, run as root without a shell. Every node can read the spec, so it must hold no secrets.
               type: object
               properties:
                 nodeSelector:
-                  description: The nodes of the pool. `{}` selects all. Nodes of a Gardener pool, and nodes that two pools select, are left alone.
+                  description: The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of them updates it, one at a time, unless they name different Kubernetes versions.
                   type: object
                   properties:
                     matchLabels:
@@ -127,7 +127,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 apply:
-                  description: Updates the drained node. It must be safe to repeat. Required unless the node reboots.
+                  description: Updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`.
                   type: array
                   items:
                     type: string
@@ -139,7 +139,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 reboot:
-                  description: "Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` exists. Default: `Never`."
+                  description: "Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` or `/run/reboot-needed` exists. Default: `Never`."
                   type: string
                   enum:
                     - Never
@@ -171,7 +171,7 @@ spec:
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   maxItems: 50
                 policy:
-                  description: "The limit and the rollout policy, with the keys of a policy file. Default: one node at a time."
+                  description: "The limit and the rollout policy, with the keys of a policy file. Default: one node at a time, and no limit in a manual pool."
                   type: object
                   properties:
                     window:
@@ -180,7 +180,7 @@ spec:
                         - end
                       minItems: 1
                       maxItems: 50
-                      description: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node starts only if it is expected to be back before the window closes. Default: always."
+                      description: 'When nodes may be updated. A node starts only if it is expected to be back before the window closes. An InPlacePool has no Shoot, so with `shoot` no node ever starts. Default: always. The value is a string such as "Mon-Thu 22:00-04:00", an object with start and end, or a list of 1 to 50 of these. Has no effect if `orchestrationType` is `Manual`.'
                       maxLength: 5000
                       x-kubernetes-preserve-unknown-fields: true
                       minimum: 1
@@ -209,7 +209,7 @@ spec:
                           days:
                             minItems: 1
                             maxItems: 1000
-                            description: "Days on which the window opens. Default: every day."
+                            description: "Days on which the window opens. Default: every day. The value is days such as Mon-Fri or [Sat, Sun]."
                             maxLength: 5000
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 1
@@ -237,7 +237,7 @@ spec:
                         days:
                           minItems: 1
                           maxItems: 1000
-                          description: "Days on which the window opens. Default: every day."
+                          description: "Days on which the window opens. Default: every day. The value is days such as Mon-Fri or [Sat, Sun]."
                           maxLength: 5000
                           x-kubernetes-preserve-unknown-fields: true
                           minimum: 1
@@ -262,13 +262,13 @@ spec:
                           type: string
                           pattern: ^\s*(([01]?\d|2[0-3]):[0-5]\d|24:00)(:00)?\s*$
                     timeZone:
-                      description: "IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`."
+                      description: "IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       type: string
                       pattern: ^[A-Za-z][\w+/-]{0,63}$
                     excludedDays:
                       maxItems: 1000
-                      description: "Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none."
+                      description: "Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. The value is one date or range, or a list of them. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-preserve-unknown-fields: true
                       minimum: 1
@@ -284,7 +284,7 @@ spec:
                         type: string
                         pattern: ^\d{4}-\d\d-\d\d(.+\d{4}-\d\d-\d\d)?$
                     expectedNodeDuration:
-                      description: "Time assumed for one node until one has been measured, without `loadBalancerDelay`. Changing either discards the measurements. Default: `10m`."
+                      description: "Time assumed for one node until one has been measured. Changing it discards the measurements. Default: `10m`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -294,10 +294,10 @@ spec:
                     canary:
                       minimum: 0
                       maximum: 100
-                      description: "Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`."
+                      description: "Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     soak:
-                      description: "How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute. Default: `0s`."
+                      description: "How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -305,7 +305,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     pauseBetweenWaves:
-                      description: "Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`."
+                      description: "Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -315,13 +315,13 @@ spec:
                     stopAfterFailures:
                       minimum: 1
                       maximum: 9007199254740991
-                      description: "No node starts while this many nodes have failed. Default: no limit."
+                      description: "No node starts while this many nodes have failed. Default: no limit. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     waitForPods:
-                      description: "Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`."
+                      description: "Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`. Has no effect if `orchestrationType` is `Manual`."
                       type: boolean
                     podHoldTimeout:
-                      description: "How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other node can start. `0s` ignores the marks. The marks of the cluster autoscaler and Karpenter count for InPlacePools and the conductor, and elsewhere only if this is set. Default: `1h`."
+                      description: "How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter: for jobs from when their node is tainted, for others once no other node can start. `0s` ignores the annotations. Default: `1h`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -332,7 +332,7 @@ spec:
                       description: "Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a static or DaemonSet pod that is not ready. Default: `true`."
                       type: boolean
                     recoveryTimeout:
-                      description: "How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`."
+                      description: "How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -349,7 +349,7 @@ spec:
                         pattern: ^[\w./-]{1,320}\*?$
                     checks:
                       maxItems: 10
-                      description: "Requests, Prometheus queries or commands that must pass before a node starts, after it is back, or both. They are repeated, so they must not act. Default: none."
+                      description: "Requests or Prometheus queries that must pass before a node starts, after it is back, or both. They are repeated, so they must not act. Default: none."
                       type: array
                       items:
                         required:
@@ -384,29 +384,29 @@ spec:
                           command:
                             maxItems: 100
                             minItems: 1
-                            description: Not allowed in an InPlacePool.
+                            description: Not allowed in an InPlacePool. Use `url`.
                             type: array
                             items:
                               maxLength: 5000
                               type: string
                               pattern: ^[^\0]{1,}$
                           secret:
-                            description: Holds the request's credentials.
+                            description: The Secret with the request's credentials, as `namespace/name`. It must be in the controller's namespace.
                             maxLength: 5000
                             type: string
                             pattern: ^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$
                           secretDirectory:
-                            description: Not allowed in an InPlacePool.
+                            description: Not allowed in an InPlacePool. Use `secret`.
                             maxLength: 5000
                             type: string
                             pattern: ^[^\0]{1,1000}$
                           timeout:
-                            description: "Default: 10s."
+                            description: "How long the request may take, at most `2m`. Default: `10s`."
                             maxLength: 5000
                             type: string
                             pattern: ^(0|(\d{1,5}(\.\d{1,6})?(ms|s|m|h)){1,4})$
                           query:
-                            description: Its result must be empty. url is then the address of Prometheus.
+                            description: A PromQL query whose result must be empty. `url` is then the address of Prometheus.
                             maxLength: 5000
                             type: string
                             pattern: ^\s{0,100}\S[\s\S]{0,}$
@@ -418,7 +418,7 @@ spec:
                             message: must not have command or secretDirectory, because a pool runs nothing in the controller; use url and secret
                     hooks:
                       maxItems: 10
-                      description: "Requests or commands that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none."
+                      description: "Requests that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none."
                       type: array
                       items:
                         required:
@@ -453,24 +453,24 @@ spec:
                           command:
                             maxItems: 100
                             minItems: 1
-                            description: Not allowed in an InPlacePool.
+                            description: Not allowed in an InPlacePool. Use `url`.
                             type: array
                             items:
                               maxLength: 5000
                               type: string
                               pattern: ^[^\0]{1,}$
                           secret:
-                            description: Holds the request's credentials.
+                            description: The Secret with the request's credentials, as `namespace/name`. It must be in the controller's namespace.
                             maxLength: 5000
                             type: string
                             pattern: ^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$
                           secretDirectory:
-                            description: Not allowed in an InPlacePool.
+                            description: Not allowed in an InPlacePool. Use `secret`.
                             maxLength: 5000
                             type: string
                             pattern: ^[^\0]{1,1000}$
                           timeout:
-                            description: "Default: 10s."
+                            description: "How long the request may take, at most `30m`. Default: `10s`."
                             maxLength: 5000
                             type: string
                             pattern: ^(0|(\d{1,5}(\.\d{1,6})?(ms|s|m|h)){1,4})$
@@ -493,12 +493,12 @@ spec:
                         - zone-by-zone
                         - oldest
                         - fewest-pods
-                      description: "Order in which nodes are updated. Names break ties. Default: `zone-balanced`."
+                      description: "Order in which nodes are updated. Names break ties. Default: `zone-balanced`. Has no effect if `orchestrationType` is `Manual`."
                       type: string
                     maxUnavailable:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of the pool's nodes that are away at once. Default: `1`."
+                      description: "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no node starts. Default: `1`. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^\d{1,9}%$
@@ -513,14 +513,14 @@ spec:
                     failureBudget:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "No node starts while more than this many have failed. Default: no limit. Deprecated. Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage."
+                      description: "No node starts while more than this many have failed. Default: no limit. Deprecated. Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^\d{1,9}%$
                     manualMaximumParallel:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of nodes that are updated at once in a manual pool. Default: no limit."
+                      description: "Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: no limit."
                       type: integer
                     vocabulary:
                       enum:
@@ -534,11 +534,11 @@ spec:
                       type: string
                       pattern: "[\\s\\S]"
                     skipForeignCordons:
-                      description: "Whether automatic selection skips nodes that someone else cordoned. Default: `true`."
+                      description: "Whether automatic selection skips nodes that someone else cordoned. Default: `true`. Has no effect if `orchestrationType` is `Manual`."
                       type: boolean
                     drainDespiteImpossibleBudgets:
                       maxItems: 100
-                      description: "Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin. Default: `false`."
+                      description: "Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin. Default: `false`. The value is true, false or a list of at most 100 disruption budgets as namespace/name."
                       x-kubernetes-preserve-unknown-fields: true
                       minLength: 1
                       maxLength: 0
@@ -559,16 +559,8 @@ spec:
                     waitMinReadySeconds:
                       description: Has no effect in an InPlacePool.
                       type: boolean
-                    loadBalancerDelay:
-                      description: "How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers` until it is uncordoned. The last node that can take traffic gets no label and does not wait. `0s` sets no label. Default: `0s`."
-                      maxLength: 5000
-                      x-kubernetes-int-or-string: true
-                      pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
-                      x-kubernetes-validations:
-                        - rule: type(self) == string || self == 0
-                          message: needs a unit, as in 600s or 10m
                     drainTimeout:
-                      description: "How long a drain may take. A timeout that you state also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`."
+                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -583,12 +575,12 @@ spec:
                       description: "What happens at the drain timeout: the node returns to service without its update, the drain goes on, or the remaining pods are deleted whatever protects them. Default: `give-back`, but see `drainTimeout`."
                       type: string
                     drainPodSelector:
-                      description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's pools refuse it. Default: all."
+                      description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: all."
                       maxLength: 5000
                       type: string
                       pattern: ^.{1,}$
                     updateTimeout:
-                      description: "How long `prepare` may take, and `apply` together with the reboot. Default: `20m`."
+                      description: "How long `prepare` may take, and `apply` together with the reboot. Default: `20m`. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -596,7 +588,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     healthTimeout:
-                      description: Has no effect in an InPlacePool.
+                      description: Has no effect in an InPlacePool. The value is a duration such as 90s, 1h30m or 2d.
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -630,7 +622,7 @@ spec:
                       type: integer
                   x-kubernetes-preserve-unknown-fields: true
                   x-kubernetes-validations:
-                    - rule: "size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + ((has(dyn(self).stopAfterFailures) ? 1 : 0) + (has(dyn(self).waitForPods) ? 1 : 0))))) + ((((has(dyn(self).podHoldTimeout) ? 1 : 0) + (has(dyn(self).compareWithBaseline) ? 1 : 0)) + ((has(dyn(self).recoveryTimeout) ? 1 : 0) + ((has(dyn(self).mayChange) ? 1 : 0) + (has(dyn(self).checks) ? 1 : 0)))) + (((has(dyn(self).hooks) ? 1 : 0) + (has(dyn(self).order) ? 1 : 0)) + ((has(dyn(self).maxUnavailable) ? 1 : 0) + ((has(dyn(self).maxUnavailablePer) ? 1 : 0) + (has(dyn(self).failureBudget) ? 1 : 0)))))) + (((((has(dyn(self).manualMaximumParallel) ? 1 : 0) + (has(dyn(self).vocabulary) ? 1 : 0)) + ((has(dyn(self).owner) ? 1 : 0) + (has(dyn(self).skipForeignCordons) ? 1 : 0))) + (((has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0) + (has(dyn(self).taintAfterUpdate) ? 1 : 0)) + ((has(dyn(self).replaceUnhealthy) ? 1 : 0) + ((has(dyn(self).waitMinReadySeconds) ? 1 : 0) + (has(dyn(self).loadBalancerDelay) ? 1 : 0))))) + ((((has(dyn(self).drainTimeout) ? 1 : 0) + (has(dyn(self).onDrainTimeout) ? 1 : 0)) + ((has(dyn(self).drainPodSelector) ? 1 : 0) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0)))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))"
+                    - rule: "size(dyn(self)) == ((((((has(dyn(self).window) ? 1 : 0) + (has(dyn(self).timeZone) ? 1 : 0)) + ((has(dyn(self).excludedDays) ? 1 : 0) + (has(dyn(self).expectedNodeDuration) ? 1 : 0))) + (((has(dyn(self).canary) ? 1 : 0) + (has(dyn(self).soak) ? 1 : 0)) + ((has(dyn(self).pauseBetweenWaves) ? 1 : 0) + ((has(dyn(self).stopAfterFailures) ? 1 : 0) + (has(dyn(self).waitForPods) ? 1 : 0))))) + ((((has(dyn(self).podHoldTimeout) ? 1 : 0) + (has(dyn(self).compareWithBaseline) ? 1 : 0)) + ((has(dyn(self).recoveryTimeout) ? 1 : 0) + (has(dyn(self).mayChange) ? 1 : 0))) + (((has(dyn(self).checks) ? 1 : 0) + (has(dyn(self).hooks) ? 1 : 0)) + ((has(dyn(self).order) ? 1 : 0) + ((has(dyn(self).maxUnavailable) ? 1 : 0) + (has(dyn(self).maxUnavailablePer) ? 1 : 0)))))) + (((((has(dyn(self).failureBudget) ? 1 : 0) + (has(dyn(self).manualMaximumParallel) ? 1 : 0)) + ((has(dyn(self).vocabulary) ? 1 : 0) + (has(dyn(self).owner) ? 1 : 0))) + (((has(dyn(self).skipForeignCordons) ? 1 : 0) + (has(dyn(self).drainDespiteImpossibleBudgets) ? 1 : 0)) + ((has(dyn(self).taintAfterUpdate) ? 1 : 0) + ((has(dyn(self).replaceUnhealthy) ? 1 : 0) + (has(dyn(self).waitMinReadySeconds) ? 1 : 0))))) + ((((has(dyn(self).drainTimeout) ? 1 : 0) + (has(dyn(self).onDrainTimeout) ? 1 : 0)) + ((has(dyn(self).drainPodSelector) ? 1 : 0) + ((has(dyn(self).updateTimeout) ? 1 : 0) + (has(dyn(self).healthTimeout) ? 1 : 0)))) + (((has(dyn(self).drainTimeoutMilliseconds) ? 1 : 0) + (has(dyn(self).updateTimeoutMilliseconds) ? 1 : 0)) + ((has(dyn(self).healthTimeoutMilliseconds) ? 1 : 0) + ((has(dyn(self).maximumRejectedResults) ? 1 : 0) + (has(dyn(self).maximumParallelEvictions) ? 1 : 0)))))))"
                       message: has an unknown key; `kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys
               required:
                 - nodeSelector
@@ -652,17 +644,17 @@ spec:
                   description: Nodes that are up to date, and on which no update runs or has failed.
                   type: integer
                 updatingNodes:
-                  description: Nodes that are away for their update.
+                  description: Nodes that are being drained or updated, or have not yet recovered from their update.
                   type: integer
                 failedNodes:
-                  description: Nodes whose update failed.
+                  description: Nodes whose update failed or is overdue, or that have not recovered from it in time.
                   type: integer
                 pendingKubernetesVersion:
-                  description: The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless it is forced.
+                  description: The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless the annotation `inplace.gardener.cloud/force-kubernetes-version` names it.
                   type: string
                   maxLength: 64
                 conditions:
-                  description: "`Complete`: every node is up to date. `Blocked`: the rollout needs a person. The others follow kstatus."
+                  description: "`Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others follow kstatus."
                   type: array
                   items:
                     description: A condition of an InPlacePool.

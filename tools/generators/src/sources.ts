@@ -12,6 +12,7 @@ import { type Fields, fieldsFile } from './schemas/fields.js';
 import { finish } from './schemas/finish.js';
 import { importSources } from './schemas/import-sources.js';
 import type { Kind } from './schemas/kinds.js';
+import { describedForPools } from './schemas/policy-descriptions.js';
 import { renderDocuments, renderModules } from './schemas/render.js';
 import type { Schema } from './schemas/schema.js';
 import { undocumentedIn } from './schemas/undocumented.js';
@@ -49,7 +50,7 @@ async function schemas(): Promise<Generated> {
   const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
   const tables = (await importSources(api, 'resources.ts', 'custom-resources.ts')) as ResourceTables;
   const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
-  const structureOf = structures(schemaOf, (await policyTable()).policySchema as Schema);
+  const structureOf = structures(schemaOf, describedForPools(await policyTable()));
   const outputs = [
     { path: 'packages/api/src/schemas/in-place-pool-definition.generated.ts', text: renderPoolDefinition(tables, structureOf) },
     { path: 'packages/api/src/check/validators.generated.ts', text: checks },

@@ -2,7 +2,10 @@ import type { DurationString, Integer, KubernetesObject, LabelSelector, Timestam
 
 /** Nodes without a Machine that are updated in place by commands on their hosts. The right to write it means root on its nodes. */
 export interface InPlacePool extends KubernetesObject<'inplace.gardener.cloud/v1alpha1', 'InPlacePool'> {
-  /** Which nodes, what they are to run, and how they get there. Every node can read it, so it must hold no secrets. */
+  /**
+   * Which nodes, what they are to run, and how they get there. Commands are a program and its arguments, run as root without a shell.
+   * Every node can read the spec, so it must hold no secrets.
+   */
   readonly spec: InPlacePoolSpec;
   /** Observed state. */
   readonly status?: InPlacePoolStatus;
@@ -10,7 +13,10 @@ export interface InPlacePool extends KubernetesObject<'inplace.gardener.cloud/v1
 
 /** The desired state of an InPlacePool. Commands are a program and its arguments, run as root without a shell. */
 export interface InPlacePoolSpec {
-  /** The nodes of the pool. `{}` selects all. Nodes of a Gardener pool, and nodes that two pools select, are left alone. */
+  /**
+   * The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of
+   * them updates it, one at a time, unless they name different Kubernetes versions.
+   */
   readonly nodeSelector: LabelSelector;
   /** What the nodes are to run. Commands get it in the environment variable `TARGET`. */
   readonly target?: string;
@@ -20,9 +26,9 @@ export interface InPlacePoolSpec {
   readonly upToDate: readonly string[];
   /** Fetches what the update needs, before the node is cordoned. It must be safe to repeat. */
   readonly prepare?: readonly string[];
-  /** Updates the drained node. It must be safe to repeat. Required unless the node reboots. */
+  /** Updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`. */
   readonly apply?: readonly string[];
-  /** Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` exists. Default: `Never`. */
+  /** Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` or `/run/reboot-needed` exists. Default: `Never`. */
   readonly reboot?: 'Never' | 'IfRequired' | 'Always';
   /** How often each node runs `upToDate`, from `10s` to `12h`. Default: `5m`. */
   readonly interval?: DurationString;
@@ -32,7 +38,7 @@ export interface InPlacePoolSpec {
   readonly paused?: boolean;
   /** Names of the pools that go first. No node starts until they are complete. */
   readonly after?: readonly string[];
-  /** The limit and the rollout policy, with the keys of a policy file. Default: one node at a time. */
+  /** The limit and the rollout policy, with the keys of a policy file. Default: one node at a time, and no limit in a manual pool. */
   readonly policy?: Readonly<Record<string, unknown>>;
 }
 
@@ -44,13 +50,16 @@ export interface InPlacePoolStatus {
   readonly nodes?: Integer;
   /** Nodes that are up to date, and on which no update runs or has failed. */
   readonly updatedNodes?: Integer;
-  /** Nodes that are away for their update. */
+  /** Nodes that are being drained or updated, or have not yet recovered from their update. */
   readonly updatingNodes?: Integer;
-  /** Nodes whose update failed. */
+  /** Nodes whose update failed or is overdue, or that have not recovered from it in time. */
   readonly failedNodes?: Integer;
-  /** The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless it is forced. */
+  /**
+   * The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless the annotation
+   * `inplace.gardener.cloud/force-kubernetes-version` names it.
+   */
   readonly pendingKubernetesVersion?: string;
-  /** `Complete`: every node is up to date. `Blocked`: the rollout needs a person. The others follow kstatus. */
+  /** `Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others follow kstatus. */
   readonly conditions?: readonly InPlacePoolCondition[];
   /** The controller's record of slots, canaries and baselines. Do not edit it. */
   readonly record?: string;

@@ -48,7 +48,7 @@ const forGo = (pattern: string): string =>
 
 const longestString = 5000;
 
-/** The keys of checks and hooks that reach into the controller's process. */
+/** The keys of checks and hooks that reach into the controller's process. They stay in the schema, so that a `null` for one is dropped. */
 const localKeys = ['command', 'secretDirectory'];
 
 function convert(schema: Schema): Schema {
@@ -74,31 +74,10 @@ function convert(schema: Schema): Schema {
   };
 }
 
-const notAllowed = 'Not allowed in an InPlacePool.';
-const noEffect = 'Has no effect in an InPlacePool.';
-
-/** Where the general text speaks of Machines, or has another default than a pool. */
-const descriptions: Readonly<Record<string, string>> = {
-  maxUnavailable: "Maximum number of the pool's nodes that are away at once. Default: `1`.",
-  manualMaximumParallel: 'Maximum number of nodes that are updated at once in a manual pool. Default: no limit.',
-  vocabulary: 'How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `gep`.',
-  drainTimeout:
-    'How long a drain may take. A timeout that you state also overrides exhausted disruption budgets when it expires; the default does not. Default: `2h`.',
-  updateTimeout: 'How long `prepare` may take, and `apply` together with the reboot. Default: `20m`.',
-  owner: notAllowed,
-  replaceUnhealthy: noEffect,
-  waitMinReadySeconds: noEffect,
-  healthTimeout: noEffect,
-  healthTimeoutMilliseconds: noEffect,
-};
-
 function actionList({ items = {}, ...list }: Schema): Schema {
-  const properties = mapValues(items.properties ?? {}, (field, key) =>
-    localKeys.includes(key) ? { ...field, description: notAllowed } : field,
-  );
-  const allowed = Object.keys(properties).filter((key) => !localKeys.includes(key));
+  const allowed = Object.keys(items.properties ?? {}).filter((key) => !localKeys.includes(key));
   const action = withRule(
-    closed({ ...items, properties }, `the keys are ${allowed.join(', ')}`),
+    closed(items, `the keys are ${allowed.join(', ')}`),
     localKeys.map((key) => `!has(self.${key})`).join(' && '),
     `must not have ${localKeys.join(' or ')}, because a pool runs nothing in the controller; use url and secret`,
   );
@@ -108,8 +87,7 @@ function actionList({ items = {}, ...list }: Schema): Schema {
 /** `spec.policy` of an InPlacePool, from the `policySchema` of rollout. */
 export function policyStructure(policySchema: Schema): Schema {
   const { properties = {}, ...policy } = convert(policySchema);
-  const forPools = (key: Schema, name: string): Schema =>
-    name === 'checks' || name === 'hooks' ? actionList(key) : { ...key, ...(name in descriptions && { description: descriptions[name]! }) };
+  const forPools = (key: Schema, name: string): Schema => (name === 'checks' || name === 'hooks' ? actionList(key) : key);
   return closed(
     { ...policy, properties: mapValues(properties, forPools) },
     '`kubectl inplace validate -f FILE` names it, and `kubectl explain inplacepool.spec.policy` lists the keys',

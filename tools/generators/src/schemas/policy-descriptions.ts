@@ -1,0 +1,73 @@
+// What `kubectl explain` says about the policy of an InPlacePool, where that differs from the general text of a key.
+import type { PolicyTable } from './compile-policy.js';
+import { changeInside, type Schema } from './schema.js';
+
+const notAllowed = 'Not allowed in an InPlacePool.';
+const noEffect = 'Has no effect in an InPlacePool.';
+
+const ofAction = (list: string, longestTimeout: string): Readonly<Record<string, string>> => ({
+  [`${list}.*.command`]: `${notAllowed} Use \`url\`.`,
+  [`${list}.*.secretDirectory`]: `${notAllowed} Use \`secret\`.`,
+  [`${list}.*.secret`]: "The Secret with the request's credentials, as `namespace/name`. It must be in the controller's namespace.",
+  [`${list}.*.timeout`]: `How long the request may take, at most \`${longestTimeout}\`. Default: \`10s\`.`,
+});
+
+/** By path; `*` is an item of a list. The general text speaks of other kinds of pool, or has another default. */
+const descriptions: Readonly<Record<string, string>> = {
+  window:
+    'When nodes may be updated. A node starts only if it is expected to be back before the window closes. An InPlacePool has no Shoot, so with `shoot` no node ever starts. Default: always.',
+  podHoldTimeout:
+    'How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter: for jobs from when their node is tainted, for others once no other node can start. `0s` ignores the annotations. Default: `1h`.',
+  checks:
+    'Requests or Prometheus queries that must pass before a node starts, after it is back, or both. They are repeated, so they must not act. Default: none.',
+  ...ofAction('checks', '2m'),
+  'checks.*.query': 'A PromQL query whose result must be empty. `url` is then the address of Prometheus.',
+  hooks: 'Requests that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none.',
+  ...ofAction('hooks', '30m'),
+  maxUnavailable:
+    "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no node starts. Default: `1`.",
+  manualMaximumParallel: 'Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: no limit.',
+  vocabulary: 'How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `gep`.',
+  drainTimeout:
+    'How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`.',
+  drainPodSelector:
+    "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: all.",
+  updateTimeout: 'How long `prepare` may take, and `apply` together with the reboot. Default: `20m`.',
+  owner: notAllowed,
+  replaceUnhealthy: noEffect,
+  waitMinReadySeconds: noEffect,
+  healthTimeout: noEffect,
+  healthTimeoutMilliseconds: noEffect,
+};
+
+/** By path: the values, where the title of the schema offers more or less than a pool takes. */
+const forms: Readonly<Record<string, string>> = {
+  window: 'a string such as "Mon-Thu 22:00-04:00", an object with start and end, or a list of 1 to 50 of these',
+  excludedDays: 'one date or range, or a list of them',
+};
+
+/**
+ * The schema of a policy with the descriptions for a pool. A structural schema cannot name several types for a field, and kubectl then
+ * shows `<Object>`, so such a description says what to write.
+ *
+ * @throws Error if a description names a field that the policy lacks
+ */
+export function describedForPools({ policySchema, keyRows }: PolicyTable): Schema {
+  const onlyIfAuto = new Set(keyRows.filter(([, { ignoredBy }]) => ignoredBy?.['by-hand'] !== undefined).map(([name]) => name));
+  const unused = new Set(Object.keys(descriptions));
+  const visit = (schema: Schema, path: string): Schema => {
+    const changed = changeInside(schema, (inner, key = '*') => visit(inner, path === '' ? key : `${path}.${key}`));
+    const description = descriptions[path] ?? schema.description;
+    unused.delete(path);
+    if (description === undefined) return changed;
+    const sentences = [
+      description,
+      ...(Array.isArray(schema.type) ? [`The value is ${forms[path] ?? String(schema['title'])}.`] : []),
+      ...(onlyIfAuto.has(path) ? ['Has no effect if `orchestrationType` is `Manual`.'] : []),
+    ];
+    return { ...changed, description: sentences.join(' ') };
+  };
+  const result = visit(policySchema as Schema, '');
+  if (unused.size > 0) throw new Error(`a policy has no field ${[...unused].join(', ')}`);
+  return result;
+}
