@@ -57,6 +57,7 @@ describe('a simulated kubelet', () => {
     kubelets.join(nodeNamed('n1'), memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.36.2' }));
     await world.client.create(resources.pods, podOnNode());
     await world.until(() => pod()?.status?.phase === 'Running');
+    expect(pod()?.status).toMatchObject({ containerStatuses: [{ name: 'main', ready: true, restartCount: 0, state: { running: {} } }] });
     expect(
       pod()
         ?.status?.conditions?.filter(({ status }) => status === 'True')

@@ -71,8 +71,7 @@ export function runningStatus(pod: Pod, behavior: Behavior, now: number): { read
       phase: 'Running',
       startTime: pod.status?.startTime ?? time,
       ...(turns && { conditions: changed }),
-      // Pods that never had trouble go without, which keeps large fleets small.
-      ...((behavior !== 'healthy' || last !== undefined) && { containerStatuses }),
+      containerStatuses,
     },
   };
 }
