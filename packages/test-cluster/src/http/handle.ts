@@ -2,21 +2,24 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
 import { requesterOf } from '../admission/requester.js';
 import { discover } from '../discovery/discovery.js';
-import { openApi } from '../discovery/open-api.js';
+import { hasNoSchemas, noSchemas, openApi } from '../discovery/open-api.js';
 import { ApiError, internalError, noSuchPath, staleObject, tooLargeResourceVersion } from '../errors/api-error.js';
 import { failure } from '../errors/status.js';
 import type { FaultEngine } from '../faults/faults.js';
 import type { FaultEffect, RequestFacts } from '../faults/fault.js';
 import type { ServerContext } from '../server-context.js';
+import { tableViewOf } from '../tables/table.js';
 import { answerObject, answerStatus } from '../verbs/answers.js';
 import { dispatch } from '../verbs/dispatch.js';
 import { openWatch } from '../watch/open-watch.js';
 import { lagging } from '../watch/watch-stream.js';
 import type { WatchHub } from '../watch/watch-hub.js';
 import type { Answer, ApiRequest } from './api-request.js';
+import { coreEventsView, storedEventsUrl } from './core-events.js';
 import { readBody } from './read-body.js';
 import { dripAnswer, resetConnection, sendAnswer, watchSink } from './respond.js';
 import { isServedVersion, targetOf, verbOf } from './route.js';
+import { answerThrough, sinkThrough, type View } from './view.js';
 
 export interface HandlerParts {
   readonly context: ServerContext;
@@ -48,7 +51,9 @@ export async function handle(parts: HandlerParts, message: IncomingMessage, resp
 
 /** Undefined when the answer was given another way: a stream, a reset, silence. */
 async function answerTo(parts: HandlerParts, message: IncomingMessage, response: ServerResponse): Promise<Answer | undefined> {
-  const url = new URL(`http://localhost${message.url ?? '/'}`);
+  const asked = new URL(`http://localhost${message.url ?? '/'}`);
+  const eventsUrl = storedEventsUrl(message.method, asked);
+  const url = eventsUrl ?? asked;
   const userAgent = message.headers['user-agent'] ?? '';
   const body = await readBody(message);
   const target = targetOf(parts.context.served, url.pathname);
@@ -68,7 +73,11 @@ async function answerTo(parts: HandlerParts, message: IncomingMessage, response:
     contentType: mediaType(message),
     body,
   };
-  return underFault(fault, parts, request, response, () => plainAnswer(parts, url.pathname, request, response, fault));
+  return underFault(fault, parts, request, response, async () => {
+    if (!request) return discoveryAnswer(parts.context, url.pathname, message);
+    const view = eventsUrl ? coreEventsView : tableViewOf(parts.context, request, message.headers.accept ?? '');
+    return resourceAnswer(parts, request, response, fault, view);
+  });
 }
 
 const mediaType = (message: IncomingMessage): string => (message.headers['content-type'] ?? '').split(';')[0]?.trim() ?? '';
@@ -127,24 +136,30 @@ function faultStatus({ code, reason = reasons[code], message, retryAfterSeconds 
 /** A version of a group that nobody serves is no part of the API: its answer is no Status. */
 const pageNotFound: Answer = { code: 404, body: '404 page not found\n', headers: { 'Content-Type': 'text/plain; charset=utf-8' } };
 
-async function plainAnswer(
+function discoveryAnswer(context: ServerContext, path: string, { headers }: IncomingMessage): Answer {
+  if (['/healthz', '/livez', '/readyz'].includes(path)) return { code: 200, body: 'ok', headers: { 'Content-Type': 'text/plain' } };
+  if (headers['kubectl-command'] === 'kubectl explain' && hasNoSchemas(context, path)) return noSchemas;
+  const found = discover(context.served, path) ?? openApi(context, path);
+  if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path)) return pageNotFound;
+  if (!found) throw noSuchPath();
+  return answerObject(200, found);
+}
+
+async function resourceAnswer(
   { context, hub }: HandlerParts,
-  path: string,
-  request: ApiRequest | undefined,
+  request: ApiRequest,
   response: ServerResponse,
   fault: FaultEffect | undefined,
+  view: View | undefined,
 ): Promise<Answer | undefined> {
-  if (!request) {
-    if (['/healthz', '/livez', '/readyz'].includes(path)) return { code: 200, body: 'ok', headers: { 'Content-Type': 'text/plain' } };
-    const found = discover(context.served, path) ?? openApi(context.served, path);
-    if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path)) return pageNotFound;
-    if (!found) throw noSuchPath();
-    return answerObject(200, found);
-  }
   if (request.verb === 'watch') {
-    const begin = () => (fault?.type === 'lag' ? lagging(watchSink(response), fault.milliseconds) : watchSink(response));
+    const begin = () => {
+      const sink = fault?.type === 'lag' ? lagging(watchSink(response), fault.milliseconds) : watchSink(response);
+      return view ? sinkThrough(view, sink) : sink;
+    };
     openWatch(context, request, { hub, begin, fault: fault?.type === 'watch' ? fault : undefined });
     return undefined;
   }
-  return dispatch(context, request, fault?.type === 'stale' ? Number(fault.resourceVersion) : undefined);
+  const answer = await dispatch(context, request, fault?.type === 'stale' ? Number(fault.resourceVersion) : undefined);
+  return view ? answerThrough(view, request, answer) : answer;
 }

@@ -36,3 +36,13 @@ export const without = (object: JsonObject, ...fields: readonly string[]): JsonO
 /** A copy with a field set, or removed when the value is undefined. */
 export const withField = (object: JsonObject, field: string, value: unknown): JsonObject =>
   value === undefined ? without(object, field) : { ...object, [field]: value };
+
+/** The objects in the array at a field. */
+export const objectsAt = (object: JsonObject | undefined, field: string): readonly JsonObject[] =>
+  arrayAt(object, field).filter(isJsonObject);
+
+/** The number at a field, or 0. */
+export const numberAt = (object: JsonObject | undefined, field: string): number => {
+  const value = object?.[field];
+  return typeof value === 'number' ? value : 0;
+};

@@ -9,7 +9,9 @@ import { apiVersionOf, type ResourceDefinition } from '../served/resource-defini
 export function parseBody({ body, contentType }: { readonly body: string; readonly contentType: string }): JsonObject {
   if (!['', 'application/json'].includes(contentType.toLowerCase())) {
     throw unsupportedMediaType(
-      `this test server reads application/json only, not ${contentType}; in a Go client, set rest.Config.ContentType to "application/json"`,
+      `this test server reads application/json only, not ${contentType}; ` +
+        'to a command such as `kubectl create secret`, append `--dry-run=client -o json | kubectl create -f -`; ' +
+        'in a Go client, set rest.Config.ContentType to "application/json"',
     );
   }
   let value: unknown;

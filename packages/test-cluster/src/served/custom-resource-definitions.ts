@@ -1,20 +1,15 @@
-import { arrayAt, isJsonObject, objectAt, stringAt, type JsonObject } from '../json/json-object.js';
-import type { StoreEngine } from '../store/store.js';
+import { inPlacePoolDefinition, type ResourceType } from '@gardener-inplace/api';
+import { arrayAt, isJsonObject, objectAt, objectsAt, stringAt, type JsonObject } from '../json/json-object.js';
+import type { Store, StoreEngine } from '../store/store.js';
 import type { CustomResource, ResourceDefinition } from './resource-definition.js';
-import type { ServedResources } from './served-resources.js';
+import { customResourceDefinitions, type ServedResources } from './served-resources.js';
 
 /**
  * Shows every custom resource as a CustomResourceDefinition, and serves what a new one defines, in its storage version. Schemas are kept, not
  * applied. Returns a function that ends it.
  */
 export function runCustomResourceDefinitions(served: ServedResources, store: StoreEngine): () => void {
-  const definitions = served.definitionOf({
-    group: 'apiextensions.k8s.io',
-    version: 'v1',
-    plural: 'customresourcedefinitions',
-    kind: 'CustomResourceDefinition',
-    namespaced: false,
-  });
+  const definitions = served.definitionOf(customResourceDefinitions);
   for (const resource of served.all) if (!resource.isBuiltIn) store.put(definitions, definitionFor(resource));
   return store.subscribe(({ resource, type, after }) => {
     const defined = resource === definitions && type !== 'DELETED' ? definedBy(after.object) : undefined;
@@ -22,7 +17,25 @@ export function runCustomResourceDefinitions(served: ServedResources, store: Sto
   });
 }
 
-function definitionFor({ group, version, plural, kind, namespaced, shortNames, hasStatus }: ResourceDefinition) {
+const definitionName = ({ plural, group }: ResourceType): string => `${plural}.${group}`;
+
+const versionIn = (spec: JsonObject, { version }: ResourceType): JsonObject =>
+  objectsAt(spec, 'versions').find(({ name }) => name === version) ?? {};
+
+/** What the stored definition of a custom resource says about its version: schema and printer columns. Empty without a definition. */
+export const definedVersionOf = (store: Store, resource: ResourceType): JsonObject =>
+  versionIn(objectAt(store.get(customResourceDefinitions, { name: definitionName(resource) }), 'spec'), resource);
+
+/** InPlacePools have the schema and the columns that the chart installs. As a copy, because the store freezes what it gets. */
+function describedAs(resource: ResourceType): JsonObject {
+  if (definitionName(resource) !== inPlacePoolDefinition.metadata.name)
+    return { schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } } };
+  const { schema, additionalPrinterColumns } = versionIn(inPlacePoolDefinition.spec, resource);
+  return JSON.parse(JSON.stringify({ schema, additionalPrinterColumns })) as JsonObject;
+}
+
+function definitionFor(resource: ResourceDefinition) {
+  const { group, version, plural, kind, namespaced, shortNames, hasStatus } = resource;
   const spec = {
     group,
     names: { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, ...(shortNames.length > 0 && { shortNames }) },
@@ -32,12 +45,12 @@ function definitionFor({ group, version, plural, kind, namespaced, shortNames, h
         name: version,
         served: true,
         storage: true,
-        schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+        ...describedAs(resource),
         ...(hasStatus && { subresources: { status: {} } }),
       },
     ],
   };
-  return establish({ metadata: { name: `${plural}.${group}`, generation: 1 }, spec }, spec);
+  return establish({ metadata: { name: definitionName(resource), generation: 1 }, spec }, spec);
 }
 
 /** The status that the server gives a definition: accepted and served at once. */

@@ -2,16 +2,18 @@ import { customResources, type CustomResourceTraits, resources, type ResourceTyp
 import { builtInTraits } from './built-in-traits.js';
 import { apiVersionOf, storageKeyOf, type CustomResource, type ResourceDefinition } from './resource-definition.js';
 
+export const customResourceDefinitions: ResourceType = {
+  group: 'apiextensions.k8s.io',
+  version: 'v1',
+  plural: 'customresourcedefinitions',
+  kind: 'CustomResourceDefinition',
+  namespaced: false,
+};
+
 /** Built-in kinds that the server itself looks at, though nothing of ours writes them. */
 const alsoServed: readonly ResourceType[] = [
   { group: 'apps', version: 'v1', plural: 'statefulsets', kind: 'StatefulSet', namespaced: true },
-  {
-    group: 'apiextensions.k8s.io',
-    version: 'v1',
-    plural: 'customresourcedefinitions',
-    kind: 'CustomResourceDefinition',
-    namespaced: false,
-  },
+  customResourceDefinitions,
 ];
 
 export interface ServedResources {

@@ -53,6 +53,18 @@ describe('discovery', () => {
     expect(operation['x-kubernetes-group-version-kind']).toEqual({ group: '', version: 'v1', kind: 'Pod' });
   });
 
+  it('describes an InPlacePool to kubectl explain, and says which kinds it cannot describe', async () => {
+    const server = await cluster();
+    const explain = (path: string) => send(server, 'GET', `/openapi/v3/${path}`, undefined, { 'kubectl-command': 'kubectl explain' });
+    const { body } = await explain('apis/inplace.gardener.cloud/v1alpha1');
+    expect(body.components.schemas['cloud.gardener.inplace.v1alpha1.InPlacePool']).toMatchObject({
+      properties: { spec: { required: ['nodeSelector', 'upToDate'] } },
+      'x-kubernetes-group-version-kind': [{ group: 'inplace.gardener.cloud', version: 'v1alpha1', kind: 'InPlacePool' }],
+    });
+    for (const path of ['api/v1', 'apis/machine.sapcloud.io/v1alpha1'])
+      expect(await explain(path)).toMatchObject({ status: 406, body: expect.stringContaining('ask a real cluster') });
+  });
+
   it('serves the kinds that a test brings', async () => {
     const widgets = {
       group: 'example.com',

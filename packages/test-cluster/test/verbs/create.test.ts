@@ -204,6 +204,7 @@ describe('create', () => {
       'content-type': 'application/vnd.kubernetes.protobuf',
     });
     expect([status, body.reason]).toEqual([415, 'UnsupportedMediaType']);
+    expect(body.message).toContain('append `--dry-run=client -o json | kubectl create -f -`');
     expect(body.message).toContain('set rest.Config.ContentType to "application/json"');
   });
 

@@ -129,6 +129,16 @@ export const kubectl: readonly Row[] = [
     },
   },
   {
+    title: 'kubectl create secret: by way of JSON, as test-cluster advises',
+    run: async (on) => {
+      await on.inNamespace();
+      const command = ['create', 'secret', 'generic', 'chat', '-n', on.name, '--from-literal=url=a'];
+      const { stdout } = await on.kubectlQuietly([...command, '--dry-run=client', '-o', 'json']);
+      await on.kubectl(['create', '-f', '-'], { input: JSON.parse(stdout) });
+      await on.kubectl(['get', 'secret', 'chat', '-n', on.name, '-o', 'jsonpath={.data}']);
+    },
+  },
+  {
     title: 'kubectl get --watch: every change',
     run: async (on) => {
       const path = await on.inNamespace();

@@ -10,6 +10,7 @@ import { options } from './options.js';
 import { patches } from './patches.js';
 import { reads } from './reads.js';
 import type { Row } from './row.js';
+import { tables } from './tables.js';
 import { updates } from './updates.js';
 import { webhooks } from './webhooks.js';
 import { watches } from './watches.js';
@@ -30,4 +31,5 @@ export const table: readonly Row[] = [
   ...options,
   ...webhooks,
   ...kubectl,
+  ...tables,
 ];
