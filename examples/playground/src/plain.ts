@@ -3,7 +3,7 @@ import { until } from '@gardener-inplace-tests/cluster/until';
 import { type InPlacePool, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
 import { findCondition, isReady } from '@gardener-inplace/api/helpers';
 import { runInPlacePools } from '@gardener-inplace/controller';
-import { createEventRecorder, type KubeClient, type Logger } from '@gardener-inplace/kube-runtime';
+import type { KubeClient, Logger } from '@gardener-inplace/kube-runtime';
 import { startKubelets, startScheduler, startWorkloads, type Workload } from '@gardener-inplace/simulation';
 import { runHost } from './hosts.js';
 import type { Scene } from './scene.js';
@@ -17,11 +17,7 @@ const pool: InPlacePool = {
 
 export const plainScene = (client: KubeClient, log: Logger): Scene => ({
   namespace: 'default',
-  async control(signal) {
-    const recorder = createEventRecorder({ client, reportingController: 'inplace.gardener.cloud/playground' });
-    await runInPlacePools({ client, namespace: 'default', log, recorder }, signal);
-    await recorder.stop(signal);
-  },
+  control: (recorder, signal) => runInPlacePools({ client, namespace: 'default', log, recorder }, signal),
 
   surround(signal) {
     const kubelets = startKubelets({ client, log }, signal);

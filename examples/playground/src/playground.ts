@@ -10,7 +10,7 @@ import {
 import { until } from '@gardener-inplace-tests/cluster/until';
 import { marks, type Node, type Pod, resources, type Shoot } from '@gardener-inplace/api';
 import { runPoolController } from '@gardener-inplace/controller';
-import { createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
+import { createEventRecorder, createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import * as simulation from '@gardener-inplace/simulation';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { plainScene } from './plain.js';
@@ -44,7 +44,8 @@ export async function startPlayground({ nodesOnly, noController, inPlacePool }: 
   const stopping = new AbortController();
   const handOver = new AbortController();
   const scene = inPlacePool ? plainScene(client, log) : await shootScene(cluster, client);
-  const controller = scene.control(handOver.signal);
+  const recorder = createEventRecorder({ client, reportingController: 'inplace.gardener.cloud/playground' });
+  const controller = scene.control(recorder, handOver.signal).then(() => recorder.stop(handOver.signal));
   const running = Promise.all([controller, scene.surround(stopping.signal)]);
   const stop = async (): Promise<void> => {
     handOver.abort();
@@ -71,7 +72,7 @@ async function shootScene(cluster: TestCluster, client: KubeClient): Promise<Sce
   const manifests = await readManifests(sampleManifests);
   return {
     namespace: technicalID,
-    control: (signal) => runPoolController({ control: client, namespace: technicalID, log }, signal),
+    control: (recorder, signal) => runPoolController({ control: client, namespace: technicalID, log, recorder }, signal),
     surround: (signal) => startActors(client, manifests, signal),
     begin: (signal) => beginUpdate(cluster, client, manifests, signal),
   };
