@@ -36,6 +36,8 @@ interface Call extends CallOptions {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly contentType?: string;
+  /** Default: plain JSON. */
+  readonly accept?: string | undefined;
   readonly body?: unknown;
   /** False if the caller decides whether and when to try again. */
   readonly retry?: boolean;
@@ -162,13 +164,14 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
   };
 
   return {
-    json: async ({ method, path, contentType, body, retry, signal, timeoutMilliseconds = defaultTimeoutMilliseconds }) => {
+    json: async ({ method, path, contentType, accept, body, retry, signal, timeoutMilliseconds = defaultTimeoutMilliseconds }) => {
       const what = nameOf(method, path);
       const limit = startTimeLimit(clock, timeoutMilliseconds, signal);
       try {
         const text = serialize(body, what);
         const headers = {
           ...common,
+          ...(accept !== undefined && { Accept: accept }),
           ...(text !== undefined && {
             'Content-Type': contentType ?? 'application/json',
             'Content-Length': String(Buffer.byteLength(text)),

@@ -58,6 +58,9 @@ export interface ClosableKubeClient extends KubeClient {
 
 const pods: Resource = { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true };
 
+/** https://kubernetes.io/docs/reference/using-api/api-concepts/#metadata-only-fetches */
+const metadataOrWhole = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
+
 /** A watch that names no end gets one: a half-open connection must not stay unnoticed forever. */
 const defaultWatchSeconds = 600;
 /** The server ends the watch first; this much later, the client considers the connection dead. */
@@ -99,10 +102,11 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
       (await caller.json({ ...call, method: 'GET', path: objectPath(resource, reference) })) as T,
 
     list: async <T extends KubeObject>(
-      ...[resource, { namespace, signal, timeoutMilliseconds, ...query } = {}]: Parameters<KubeClient['list']>
+      ...[resource, { namespace, signal, timeoutMilliseconds, metadataOnly, ...query } = {}]: Parameters<KubeClient['list']>
     ) => {
       const path = withQuery(collectionPath(resource, namespace), { ...query });
-      const { metadata, items } = (await caller.json({ signal, timeoutMilliseconds, method: 'GET', path })) as ListAnswer;
+      const accept = metadataOnly === true ? metadataOrWhole : undefined;
+      const { metadata, items } = (await caller.json({ signal, timeoutMilliseconds, method: 'GET', path, accept })) as ListAnswer;
       return {
         items: itemsOf<T>(resource, items),
         resourceVersion: metadata?.resourceVersion ?? '',

@@ -81,6 +81,11 @@ export interface ListOptions extends CallOptions {
   readonly resourceVersion?: string | undefined;
   /** How `resourceVersion` is matched. Default: exactly if there is a `limit`, otherwise not older. */
   readonly resourceVersionMatch?: 'Exact' | 'NotOlderThan' | undefined;
+  /**
+   * Asks only for the `metadata` of each object, which then has the kind `PartialObjectMetadata`. A server that cannot do that sends whole
+   * objects. Default: false.
+   */
+  readonly metadataOnly?: boolean | undefined;
 }
 
 /** One page of a list. `continue` is set if there are more pages. */
