@@ -16,6 +16,7 @@ import { lagging } from '../watch/watch-stream.js';
 import type { WatchHub } from '../watch/watch-hub.js';
 import type { Answer, ApiRequest } from './api-request.js';
 import { coreEventsView, storedEventsUrl } from './core-events.js';
+import { withMetadataOnly } from './metadata-only.js';
 import { readBody } from './read-body.js';
 import { dripAnswer, resetConnection, sendAnswer, watchSink } from './respond.js';
 import { isServedVersion, targetOf, verbOf } from './route.js';
@@ -42,7 +43,7 @@ export async function handle(parts: HandlerParts, message: IncomingMessage, resp
   }
   if (!answer || response.writableEnded) return;
   try {
-    sendAnswer(response, answer);
+    sendAnswer(response, withMetadataOnly(answer, message.headers.accept));
   } catch (error) {
     // A webhook can ask for a code or a header that HTTP cannot carry.
     sendAnswer(response, answerStatus(internalError(`the answer cannot be sent: ${(error as Error).message}`).status));
