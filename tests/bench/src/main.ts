@@ -10,6 +10,7 @@ import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './
 import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
+import { poolTraffic, poolTrafficRow } from './idle-agent/pool-traffic.js';
 import { informerCache } from './informer/informer-cache.js';
 import { slowList, slowListRow } from './informer/slow-list.js';
 import { jsonFile } from './json-file.js';
@@ -81,6 +82,7 @@ const measurements: readonly (readonly [readonly string[], boolean, Measurement]
   [Object.values(plainNodeRows), hasProc, plainNodes],
   [[chartRow], hasProc, chartSizes],
   [[idleAgentRow], hasProc, idleAgent],
+  [[poolTrafficRow], hasProc, poolTraffic],
 ];
 
 /** A measurement that throws is a failed row, and the later ones still run. */

@@ -3,23 +3,46 @@ import { check } from '@gardener-inplace/api/check';
 import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import type { PoolList, PoolPorts } from '../pools/observe.js';
 
-/** Lists the InPlacePools. A list from the server's cache is never older than the one before, even if another server answers. */
-export function createPoolList(client: KubeClient, signal: AbortSignal): PoolPorts['listPools'] {
+/**
+ * Lists the InPlacePools. A list from the server's cache is never older than the one before, even if another server answers.
+ *
+ * The status of a pool grows with its nodes, and the agent has no use for it. So the last list is kept while the metadata shows the same
+ * specs. A consistent list precedes a command, and always reads the specs themselves.
+ */
+export function createPoolList(client: Pick<KubeClient, 'list'>, signal: AbortSignal): PoolPorts['listPools'] {
   let seen = '0';
-  return async (from) => {
+  let last: { readonly pools: PoolList; readonly generations: string } | undefined;
+
+  async function list(from: 'cache' | 'consistent', metadataOnly: boolean): Promise<readonly KubeObject[]> {
     const version = from === 'cache' ? ({ resourceVersion: seen, resourceVersionMatch: 'NotOlderThan' } as const) : {};
+    const { items, resourceVersion } = await client.list(resources.inPlacePools, { ...version, metadataOnly, signal });
+    seen = resourceVersion || '0';
+    return items;
+  }
+
+  return async (from) => {
     try {
-      const { items, resourceVersion } = await client.list(resources.inPlacePools, { ...version, signal });
-      seen = resourceVersion || '0';
-      return readPools(items);
+      if (from === 'cache' && last !== undefined && generationsOf(await list(from, true)) === last.generations) return last.pools;
+      const items = await list(from, false);
+      const pools = readPools(items);
+      const generations = generationsOf(items);
+      last = generations === undefined ? undefined : { pools, generations };
+      return pools;
     } catch (error) {
-      // After a restore of etcd the version may never be reached again.
+      // After a restore of etcd the version may never be reached again, and a generation may come again with another spec.
       seen = '0';
+      last = undefined;
       // Without the definition there are no pools.
       if (isKubeError(error) && error.code === 404) return readPools([]);
       throw error;
     }
   };
+}
+
+/** Changes when a pool is created, deleted or gets another spec. Undefined if a pool lacks its UID or generation. */
+function generationsOf(items: readonly KubeObject[]): string | undefined {
+  const marks = items.map(({ metadata }) => [metadata?.uid, metadata?.generation]);
+  return marks.flat().includes(undefined) ? undefined : JSON.stringify(marks);
 }
 
 const poolWith = (name: string, spec: unknown): InPlacePool =>
