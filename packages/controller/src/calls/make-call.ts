@@ -20,6 +20,8 @@ export interface Caller {
 export interface CallResult extends Omit<CallAnswer, 'at'> {
   /** The end of what a failed command has printed. It may hold secrets, so it is neither stored nor logged. */
   readonly output?: string;
+  /** Set if the server wants fewer requests: how long it asks to wait, or 0 if it does not say. */
+  readonly retryAfterMilliseconds?: number;
 }
 
 const keptOutputCharacters = 2000;
@@ -47,7 +49,13 @@ export async function makeCall(call: PoolCall, caller: Caller, signal: AbortSign
   } catch (error) {
     const stopped = signal.aborted ? 'was cancelled' : `timed out after ${durationText(call.timeoutMilliseconds)}`;
     const detail = limit.signal.aborted ? stopped : error instanceof CallFailure ? error.message : `could not be made${codeOf(error)}`;
-    return { isOk: false, detail, ...(output !== '' && { output }) };
+    const { retryAfterMilliseconds } = error instanceof CallFailure ? error : {};
+    return {
+      isOk: false,
+      detail,
+      ...(output !== '' && { output }),
+      ...(retryAfterMilliseconds !== undefined && { retryAfterMilliseconds }),
+    };
   } finally {
     timer.cancel();
     signal.removeEventListener('abort', abort);

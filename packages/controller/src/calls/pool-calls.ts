@@ -1,7 +1,7 @@
 import type { Clock, Logger } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import { type Caller, makeCall } from './make-call.js';
-import { createNotifier } from './notifications.js';
+import { createNotifier, type Ending } from './notifications.js';
 import { type Answers, type CallRunner, createCallRunner, type RunnerOptions } from './runner.js';
 
 /** The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's key in the work queue. */
@@ -15,6 +15,8 @@ export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
   readonly describeTarget: (pool: string) => Promise<string | undefined>;
   /** Called when a notification is given up. */
   readonly onUndelivered: (pool: string, call: Call, detail: string) => void;
+  /** Only for a program that ends with its rollout. */
+  readonly ending?: Ending | undefined;
   readonly clock: Clock;
   readonly log: Pick<Logger, 'info' | 'warn'>;
   readonly enqueue: (pool: string) => void;
@@ -26,11 +28,15 @@ export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
 
 const messages = { check: ['Check failed', 'Check passes again'], hook: ['Hook failed', 'Hook called'] } as const;
 
+/** Hooks of any name and pool share a chat if they have the same address, or take it from the same place. */
+const destinationOf = ({ action: { url, secret, secretDirectory, command } }: Call): string =>
+  JSON.stringify(url ?? [secret, secretDirectory, command]);
+
 export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   const { clock, log } = options;
   const runners = new Map<string, CallRunner>();
   let isStopped = false;
-  const notifier = createNotifier(clock);
+  const notifier = createNotifier(clock, options.ending);
 
   function createRunner(pool: string): CallRunner {
     const caller = { ...options, describeTarget: () => options.describeTarget(pool) };
@@ -45,6 +51,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
     };
     const notify = (call: Call): void =>
       notifier.send(
+        destinationOf(call),
         (signal) => make(call, signal),
         ({ isOk, detail, output }) => {
           if (!isOk) options.onUndelivered(pool, call, detail);

@@ -1,6 +1,6 @@
 import http from 'node:http';
 import https from 'node:https';
-import { createHttpAgent } from '@gardener-inplace/kube-runtime';
+import { createHttpAgent, systemClock } from '@gardener-inplace/kube-runtime';
 import type { Credentials } from './credentials.js';
 import { CallFailure, codeOf } from './failure.js';
 
@@ -41,13 +41,27 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
       throw new CallFailure(`could not connect${codeOf(error)}`);
     });
     const { statusCode: status = 0, headers } = response;
-    if (status < 200 || status > 299) throw new CallFailure(`answered ${status}`);
+    if (status < 200 || status > 299) throw new CallFailure(`answered ${status}`, retryAfterOf(status, headers));
     // A cache may ignore `no-cache`, but then it has to state the age of its copy.
     if (request.json === undefined && Number.parseInt(headers.age ?? '0', 10) > 0) throw new CallFailure('answered from a cache');
     return { status, body: await bodyOf(response) };
   } finally {
     agent.destroy();
   }
+}
+
+/** `Retry-After` has seconds or a date. A date is compared with the server's own, because its clock may differ from ours. */
+function retryAfterOf(status: number, { 'retry-after': text = '', date }: http.IncomingHttpHeaders): number | undefined {
+  if (/^\d+(\.\d+)?$/.test(text)) return Number(text) * 1000;
+  const until = timeOf(text);
+  if (until !== undefined) return Math.max(0, until - (timeOf(date) ?? systemClock.now()));
+  return status === 429 ? 0 : undefined;
+}
+
+/** `Date.parse` alone would read `-1` as a day in 2001. */
+function timeOf(text = ''): number | undefined {
+  const time = text.endsWith(' GMT') ? Date.parse(text) : NaN;
+  return Number.isNaN(time) ? undefined : time;
 }
 
 function agentFor(url: URL): http.Agent {

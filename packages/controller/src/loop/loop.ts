@@ -48,7 +48,9 @@ export interface LoopOptions {
   readonly onRefused?: OnRefused;
   /** For checks and hooks. */
   readonly calling?:
-    | (Pick<PoolCallOptions, 'allowCommands' | 'onAnswer'> & { readonly describeTarget?: (() => Promise<string | undefined>) | undefined })
+    | (Pick<PoolCallOptions, 'allowCommands' | 'onAnswer' | 'ending'> & {
+        readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
+      })
     | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Whether the last status says why the run has ended. It then stays in the metrics. Default: no. */

@@ -129,7 +129,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     metrics,
     recorder: dryRun === undefined ? options.recorder : undefined,
     settleMilliseconds,
-    calling: { allowCommands, describeTarget, onAnswer },
+    calling: { allowCommands, describeTarget, onAnswer, ending: { interrupted: signal, onWarning } },
     // The outage decides when to give up.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),

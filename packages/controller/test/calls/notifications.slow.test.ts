@@ -32,6 +32,18 @@ describe.each(programs)('a notification of %s', (program) => {
     expect(pool.updated).toEqual(['a', 'b', 'c']);
   });
 
+  it('waits for as long as the chat asks, while the nodes go on', async () => {
+    let opensAt = Infinity;
+    await start(program, (response) => {
+      opensAt = Math.min(opensAt, pool.clock.now() + 240_000);
+      response.writeHead(pool.clock.now() < opensAt ? 429 : 200, { 'retry-after': '240' }).end();
+    });
+    await pool.until(() => eventsOf(pool).includes('RolloutCompleted') && chat.received.length === 7);
+    const sent = messages().map(({ node, when }) => `${when} ${node}`);
+    expect(sent).toEqual(['before a', 'before a', 'after a', 'before b', 'after b', 'before c', 'after c']);
+    expect(undelivered()).toEqual([]);
+  });
+
   it('is tried four times, and then ends in an Event', async () => {
     await start(program, (response) => response.writeHead(400).end());
     await pool.until(() => undelivered().length === 6);

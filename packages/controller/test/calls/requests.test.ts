@@ -88,9 +88,29 @@ describe('an HTTP check', () => {
   });
 });
 
+it.each<[number, Record<string, string>, number | undefined]>([
+  [429, { 'retry-after': '30' }, 30_000],
+  [429, { 'retry-after': '1.5' }, 1500],
+  [503, { 'retry-after': 'Tue, 01 Dec 2020 08:02:00 GMT', date: 'Tue, 01 Dec 2020 08:00:00 GMT' }, 120_000],
+  [429, { 'retry-after': 'Tue, 01 Dec 2020 08:02:00 GMT' }, 0],
+  [429, { 'retry-after': '-1' }, 0],
+  [429, {}, 0],
+  [503, { 'retry-after': 'soon' }, undefined],
+  [400, {}, undefined],
+])('takes %i with %j as a request to wait for %s ms', async (code, headers, expected) => {
+  endpoint.respond = status(code, headers);
+  const { detail, retryAfterMilliseconds } = await makeCall(checkOf({ url: endpoint.url }, { kind: 'hook' }), withSecret(), never);
+  expect([detail, retryAfterMilliseconds]).toEqual([`answered ${code}`, expected]);
+});
+
 describe('a Prometheus check', () => {
   const success = (resultType: string, result: unknown, more = {}): Respond =>
     status(200, {}, JSON.stringify({ status: 'success', data: { resultType, result }, ...more }));
+  const firing = (...names: readonly unknown[]): Respond =>
+    success(
+      'vector',
+      names.map((alertname) => ({ metric: { alertname, customer: 'secret' } })),
+    );
   const unlike = 'fails: did not answer like Prometheus';
   const incomplete = 'fails: returned warnings, so its result may be incomplete';
   it.each<[string, Respond, string]>([
@@ -98,6 +118,11 @@ describe('a Prometheus check', () => {
     ['an empty matrix', success('matrix', []), 'passes: returned no series'],
     ['advice on the query', success('vector', [], { infos: ['might not be a counter'], warnings: [] }), 'passes: returned no series'],
     ['series', success('vector', [{}, {}, {}]), 'fails: returned 3 series'],
+    ['an alert', firing('DiskFull', 'DiskFull'), 'fails: returned 2 series with alert DiskFull'],
+    ['alerts in any order', firing('D', 'C', 'B', 'A', undefined), 'fails: returned 5 series with alerts A, B, C and 1 more'],
+    ['names that are no strings', firing(7, '', null), 'fails: returned 3 series'],
+    ['a name with markup', firing('<!here> @all\n\u001B[2J Übel'), 'fails: returned 1 series with alert ??here? ?all???2J Übel'],
+    ['long names', firing('A'.repeat(900), 'B'.repeat(50)), `fails: returned 2 series with alerts ${'A'.repeat(47)}... and 1 more`],
     ['a scalar', success('scalar', [1, '0']), 'fails: returned a scalar; the query must select series'],
     ['a store that is down', success('vector', [], { warnings: ['no store matched'] }), incomplete],
     ['a partial result', success('vector', [], { isPartial: true }), incomplete],
