@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { poolOf } from '../comparisons/pool-plan.js';
@@ -24,6 +24,13 @@ const smallestCompressed = 128 * 1024;
 function holds(term: string, fields: Readonly<Record<string, string>>): boolean {
   const [, key = '', operator, value = ''] = /^([^ !=]+)(!=|=| in )\(?([^)]*)/.exec(term) ?? [];
   return value.split(',').includes(fields[key]!) === (operator !== '!=');
+}
+
+/** Nothing changes, but a client takes a watch without bookmarks for broken after some minutes. */
+function keepWatchOpen(response: ServerResponse): void {
+  const bookmark = JSON.stringify({ type: 'BOOKMARK', object: { metadata: { resourceVersion: '1' } } });
+  const timer = setInterval(() => response.write(`${bookmark}\n`), 60_000);
+  response.on('close', () => clearInterval(timer)).flushHeaders();
 }
 
 export async function startServer(nodes: number, isRolling: boolean): Promise<Server> {
@@ -76,7 +83,7 @@ export async function startServer(nodes: number, isRolling: boolean): Promise<Se
   const server = createServer((request, response) => {
     const url = new URL(request.url ?? '/', 'http://localhost');
     response.setHeader('content-type', 'application/json');
-    if (url.searchParams.has('watch')) return response.flushHeaders();
+    if (url.searchParams.has('watch')) return keepWatchOpen(response);
     const found = answers.get(url.href) ?? answer(url, request.headers['accept-encoding']?.includes('gzip') === true);
     if (found.isGzip) answers.set(url.href, found);
     bytes += found.body.length;
