@@ -15,6 +15,13 @@ describe('the program', () => {
     expect((await runCommand(['help'])).stdout).toBe(stdout);
   });
 
+  it('lists the commands in the same groups in its help and in the manual', async () => {
+    const help = (await runCommand(['--help'])).stdout.match(/^[A-Z].*(?=:$)|(?<=^ {2})[a-z-]+/gm);
+    const manual = (await runCommand(['help', '--markdown'])).stdout.match(/(?<=^\*\*).*(?=\*\*$)|(?<=^- \[)[a-z-]+/gm);
+    expect(help?.slice(0, 7)).toEqual(['Follow a rollout', 'status', 'explain', 'plan', 'lint', 'Hold back or recover a node', 'hold']);
+    expect(manual).toEqual(help);
+  });
+
   it('tells its version', async () => {
     expect((await runCommand(['--version'], { version: '1.2.3' })).stdout).toBe('kubectl-inplace 1.2.3\n');
   });

@@ -33,8 +33,10 @@ export interface Command extends Switches {
   /** Warns of further arguments instead of refusing them. For commands that have always accepted them. */
   readonly ignoresExtraArguments?: true;
   readonly summary: string;
-  /** More, where the summary is not enough; sentences. */
-  readonly about?: string;
+  /** The title of its group. */
+  readonly group: string;
+  /** More, where the summary is not enough; paragraphs. */
+  readonly about?: readonly string[];
   readonly flags: readonly FlagName[];
   /** Descriptions of flags whose values or defaults differ for this command. */
   readonly flagHelp?: Readonly<Partial<Record<FlagName, string>>>;
@@ -45,6 +47,13 @@ export interface Command extends Switches {
   readonly exitCodes?: Readonly<Record<number, string>>;
   /** Loads the command's module only when it is called. */
   readonly load: () => Promise<{ readonly execute: Execute }>;
+}
+
+/** Commands that serve one purpose, in the order in which the help lists them. */
+export interface CommandGroup {
+  /** What the reader wants to do. */
+  readonly title: string;
+  readonly commands: readonly Omit<Command, 'group'>[];
 }
 
 export const flagAbout = ({ flagHelp }: Command, name: FlagName): string => flagHelp?.[name] ?? flagRow(name).about;

@@ -1,32 +1,48 @@
+import { groupBy } from '@gardener-inplace/api/helpers';
 import { type Command, flagAbout } from '../command-line/command.js';
 import { flagText } from '../command-line/flags.js';
 
-/** What the program offers, one line a command. */
+/** What the program offers, one line a command, in groups. */
 export function overview(commands: readonly Command[]): string {
   const width = Math.max(...commands.map(({ name }) => name.length));
   return [
     'kubectl inplace: check, follow and control in-place node updates',
     '',
     'usage: kubectl inplace [FLAGS] COMMAND [ARGUMENTS] [FLAGS]',
-    '',
-    ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
+    ...groupedList(
+      commands,
+      (title) => [`${title}:`],
+      ({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`,
+    ),
     '',
     'Run kubectl inplace COMMAND --help for details. Exit codes: 0 success, 1 error, 130 interrupted.',
     '',
   ].join('\n');
 }
 
+/** A line for each command, below the heading of its group. An empty line comes before each group. */
+export const groupedList = (
+  commands: readonly Command[],
+  heading: (title: string) => readonly string[],
+  line: (command: Command) => string,
+): readonly string[] => [...groupBy(commands, ({ group }) => group)].flatMap(([title, rows]) => ['', ...heading(title), ...rows.map(line)]);
+
+/** The summary as a sentence, and the paragraphs that follow it. */
+export const description = ({ summary, about = [] }: Command, width: number): readonly string[] => [
+  `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`,
+  ...about.flatMap((paragraph) => ['', ...wrap(paragraph, width)]),
+];
+
 export const usageLine = ({ name, positionals }: Command): string =>
   ['kubectl inplace', name, ...(positionals === undefined ? [] : [positionals]), '[FLAGS]'].join(' ');
 
 /** Everything about one command. */
 export function commandHelp(command: Command): string {
-  const { summary, about, example, exitCodes } = command;
+  const { example, exitCodes } = command;
   const names = [...command.flags, 'help' as const];
   const width = Math.max(...names.map((name) => flagText(name, command).length));
   return [
-    sentence(summary),
-    ...(about === undefined ? [] : ['', ...wrap(about, 100)]),
+    ...description(command, 100),
     '',
     `usage: ${usageLine(command)}`,
     '',
@@ -38,8 +54,6 @@ export function commandHelp(command: Command): string {
     '',
   ].join('\n');
 }
-
-export const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
 /** Breaks text into lines, preferably of at most `width` characters, at the separator. */
 export function wrap(text: string, width: number, separator: string | RegExp = ' '): readonly string[] {

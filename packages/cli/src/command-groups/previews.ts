@@ -1,0 +1,102 @@
+// Commands that show what an update would do.
+import type { CommandGroup } from '../command-line/command.js';
+import { policyFlags } from '../command-line/flags.js';
+import { garden, nodes, pools, rules } from './flag-sets.js';
+
+export const previewing: CommandGroup = {
+  title: 'Check before an update',
+  commands: [
+    {
+      name: 'validate',
+      positionals: '[FILE…]',
+      summary: 'check manifests before they are created or updated',
+      about: [
+        'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
+        'If the files also hold nodes and pods, an InPlacePool is checked against them.',
+      ],
+      flags: ['filename', 'recursive', 'old', 'namespace', ...rules],
+      example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
+      exitCodes: { 1: 'an object is not valid' },
+      load: () => import('../commands/validate.js'),
+    },
+    {
+      name: 'drain-check',
+      positionals: '[POOL|NODE]',
+      summary: 'list the pods that a drain would disrupt or wait for',
+      about: [
+        'Finds pods without a controller, single replicas, running jobs, do-not-disturb annotations, blocking PodDisruptionBudgets, finalizers, long grace periods, local data, and pods that need a feature which no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
+      ],
+      flags: [...pools, 'kubernetes-version', 'fail-on'],
+      example: 'kubectl inplace drain-check workers',
+      exitCodes: { 1: 'a pod blocks the drain, or has the effect given with --fail-on' },
+      load: () => import('../commands/drain-check.js'),
+    },
+    {
+      name: 'simulate',
+      positionals: '[POOL]',
+      ignoresExtraArguments: true,
+      summary: 'forecast a rollout: which nodes are updated when, and when it ends',
+      about: [
+        'Assumes that every update succeeds, and that pods leave unless their PodDisruptionBudget allows no disruption. Changes nothing.',
+        'If you name a manual pool, the forecast shows how roll would update it. An InPlacePool is forecast with its own policy. Flags change single keys of that policy, and --policy replaces it.',
+      ],
+      flags: [...pools, ...policyFlags, 'minutes-per-node'],
+      example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',
+      load: () => import('../commands/simulate.js'),
+    },
+    {
+      name: 'features',
+      summary: 'show the features that nodes declare, and where a pod can run',
+      about: [
+        'A kubelet lists the Kubernetes features that it supports in the status of its Node, and some pods need one of them. With --pod, lists the nodes that can run the pod and what the others lack. With --kubelet-version, lists the pods that a kubelet update would affect.',
+      ],
+      flags: [...nodes, 'pod', 'kubelet-version', 'kubernetes-version'],
+      example: 'kubectl inplace features --pod pod.yaml',
+      exitCodes: { 1: 'no node can run the pod, or the update would leave pods without a node' },
+      load: () => import('../commands/features.js'),
+    },
+  ],
+};
+
+export const shoots: CommandGroup = {
+  title: 'Plan the upgrade of a Gardener Shoot',
+  commands: [
+    {
+      name: 'impact',
+      positionals: '[SHOOT]',
+      summary: 'show what a Shoot change does to the nodes of each pool',
+      about: ['With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read.'],
+      flags: ['filename', 'recursive', 'old', 'new', ...rules, ...garden],
+      example: 'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
+      exitCodes: { 1: 'the change is not allowed' },
+      load: () => import('../commands/impact.js'),
+    },
+    {
+      name: 'path',
+      positionals: '[PROFILE|SHOOT]',
+      summary: 'find the shortest allowed upgrade path between two sets of versions',
+      about: [
+        'Starts at the versions of a Shoot (-f), or at those in --from. If the files hold several Shoots, name one as the argument. Without -f, the argument names one of several CloudProfiles.',
+      ],
+      flags: ['filename', 'recursive', 'namespace', 'pool', 'cloudprofile', 'from', 'to', 'output'],
+      flagHelp: {
+        namespace: 'namespace of the Shoot, if the files hold several of one name',
+        pool: 'pool of the Shoot, if its pools differ in their versions',
+      },
+      example:
+        'kubectl inplace path -f shoot.yaml --cloudprofile cloudprofile.yaml --to 1.36\nkubectl inplace path --cloudprofile cloudprofile.yaml --from 1.34.8,gardenlinux:1443.8.0 --to 1.36.2,gardenlinux:1592.4.0',
+      exitCodes: { 1: 'there is no allowed upgrade path' },
+      load: () => import('../commands/path.js'),
+    },
+    {
+      name: 'next',
+      positionals: '[SHOOT]',
+      summary: "show which versions Gardener's maintenance will apply, and when",
+      about: ['Reads the Shoot and its CloudProfile from the garden, or from files or folders with -f and --cloudprofile.'],
+      flags: ['filename', 'recursive', 'cloudprofile', 'output', ...garden],
+      example: 'kubectl inplace next demo -n garden-dev',
+      exitCodes: { 1: 'one of several Shoots could not be checked' },
+      load: () => import('../commands/next.js'),
+    },
+  ],
+};

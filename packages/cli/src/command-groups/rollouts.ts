@@ -1,0 +1,175 @@
+// Commands for a rollout that is under way.
+import type { CommandGroup } from '../command-line/command.js';
+import { policyFlags } from '../command-line/flags.js';
+import { cluster, nodes, pools } from './flag-sets.js';
+
+export const following: CommandGroup = {
+  title: 'Follow a rollout',
+  commands: [
+    {
+      name: 'status',
+      positionals: '[POOL]',
+      ignoresExtraArguments: true,
+      summary: 'show the progress of pools and what each node is waiting for',
+      about: [
+        'Start here. Without a pool, it shows all pools. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
+        'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them.',
+      ],
+      flags: [...pools, 'watch', 'wait', 'timeout'],
+      switches: ['wait'],
+      flagHelp: { wait: 'wait until the pools are complete; exit with 1 if one needs manual action' },
+      example: 'kubectl inplace status gpu -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
+      load: () => import('../commands/status.js'),
+    },
+    {
+      name: 'explain',
+      positionals: 'NODE|POOL',
+      summary: 'explain the state of a node or pool, and what to do about it',
+      flags: pools,
+      example: 'kubectl inplace explain gpu-1',
+      load: () => import('../commands/explain.js'),
+    },
+    {
+      name: 'plan',
+      positionals: '[POOL]',
+      ignoresExtraArguments: true,
+      summary: 'show what the controller would do next, without changing anything',
+      flags: pools,
+      example: 'kubectl inplace plan -n shoot--dev--demo -o wide',
+      load: () => import('../commands/plan.js'),
+    },
+    {
+      name: 'lint',
+      summary: 'find stale or contradictory update labels and annotations on nodes',
+      about: ['Changes nothing. Use it after nodes were edited by hand. To see why a rollout waits or has failed, use status.'],
+      flags: nodes,
+      example: 'kubectl inplace lint',
+      exitCodes: { 1: 'problems were found' },
+      load: () => import('../commands/lint.js'),
+    },
+  ],
+};
+
+export const recovering: CommandGroup = {
+  title: 'Hold back or recover a node',
+  commands: [
+    {
+      name: 'hold',
+      positionals: 'NODE…',
+      summary: 'leave nodes out of rollouts for a while',
+      about: [
+        'Rollouts skip a held node and go on with the others, until the hold ends or you run release. A hold does not stop an update that has begun. If a node has failed or is gone, use set-aside.',
+        "Gardener's machine-controller-manager ignores holds in automatic pools.",
+      ],
+      flags: [...cluster, 'until', 'reason', 'dry-run', 'exit-code'],
+      example: 'kubectl inplace hold gpu-3 --until 3d --reason "training run"',
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/hold.js'),
+    },
+    {
+      name: 'release',
+      positionals: 'NODE…',
+      summary: 'end the hold on nodes, so that rollouts update them again',
+      about: [
+        'With --failed, it instead returns a failed node to service after its InPlacePool was deleted or has stopped selecting it. While a pool selects the node, use retry.',
+      ],
+      flags: [...cluster, 'failed', 'dry-run', 'exit-code'],
+      flagHelp: { failed: 'uncordon a failed node that no InPlacePool selects, and remove the labels of its update' },
+      example: 'kubectl inplace release gpu-3',
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/hold.js'),
+    },
+    {
+      name: 'retry',
+      positionals: 'NODE…',
+      summary: 'retry the update of failed nodes',
+      about: [
+        'Drains the node again, then updates it to the current configuration of its pool. Fix the cause first; explain shows why the update failed.',
+      ],
+      flags: [...cluster, 'yes', 'dry-run'],
+      example: 'kubectl inplace retry gpu-2 --yes',
+      load: () => import('../commands/retry.js'),
+    },
+    {
+      name: 'set-aside',
+      positionals: 'NODE',
+      summary: 'let a rollout go on although a node has failed or is gone',
+      about: [
+        'A node that has failed, is degraded or has disappeared holds up its pool. If retry cannot help, set the node aside: the rollout then leaves it as it is and goes on with the other nodes. Say why with --because:',
+        'Use gone for a node that will not come back. Its Node may already be deleted. This ends when a new node registers under the same name.',
+        'Use repair for a node that stays down or failed for a while. This lasts until you run the command with --undo.',
+        'Use accepted for a node that is in service, although it is degraded since its update. This ends with the next update of the node.',
+        'A rollout also stops if a workload fails on updated nodes. To go on all the same, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command.',
+      ],
+      flags: [...cluster, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
+      flagHelp: {
+        undo: 'take the decision back, so that the rollout judges the node again',
+        pool: 'pool of the node, if several pools know it or it was the last node of its pool',
+      },
+      example: [
+        'kubectl inplace set-aside gpu-3 --because repair --reason "waiting for a mainboard"',
+        'kubectl inplace set-aside gpu-3 --undo',
+      ].join('\n'),
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/set-aside.js'),
+    },
+  ],
+};
+
+export const steering: CommandGroup = {
+  title: 'Start or pause updates',
+  commands: [
+    {
+      name: 'roll',
+      positionals: 'POOL',
+      summary: 'update all nodes of a manual pool, a few at a time',
+      about: [
+        "In a manual pool of a Shoot, no node is updated until it is selected. This command drains each node and then selects it. It starts no node while --max-unavailable nodes are unavailable for any reason. It needs access to the Shoot's cluster only.",
+        'After Ctrl-C, drains are cancelled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy.',
+        'An InPlacePool needs no roll, because its controller selects the nodes.',
+      ],
+      flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
+      flagHelp: {
+        wait: 'how long to wait for the first node that needs an update (default: 0s)',
+        follow: 'keep running, and roll the pool whenever nodes need an update',
+      },
+      example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
+      exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only nodes that are held or set aside are left' },
+      load: () => import('../commands/roll.js'),
+    },
+    {
+      name: 'select',
+      positionals: 'NODE…',
+      summary: 'start the update of nodes in a manual pool',
+      about: [
+        'In a manual pool, a node that needs an update waits until you select it. All selected nodes are drained and updated at the same time; roll keeps to a limit instead. Nodes that are already selected stay unchanged.',
+      ],
+      flags: [...cluster, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
+      flagHelp: { all: 'select every node that waits for an update in a manual pool' },
+      example: 'kubectl inplace select gpu-1 --yes',
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/select.js'),
+    },
+    {
+      name: 'pause',
+      positionals: 'POOL…',
+      summary: 'stop starting new updates in a pool; running updates finish',
+      about: [
+        'The pause lasts until you run resume. It sets spec.paused on the InPlacePool, or on the MachineDeployments of the pool. If a program updates the pool with the library function runNodeRollout, the pause is noted on its Lease.',
+      ],
+      flags: [...cluster, 'dry-run', 'exit-code'],
+      example: 'kubectl inplace pause workers -n shoot--dev--demo',
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/pause.js'),
+    },
+    {
+      name: 'resume',
+      positionals: 'POOL…',
+      summary: 'let a paused pool start updates again',
+      flags: [...cluster, 'dry-run', 'exit-code'],
+      example: 'kubectl inplace resume workers -n shoot--dev--demo',
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/pause.js'),
+    },
+  ],
+};

@@ -1,0 +1,110 @@
+// Commands that set the product up, and those about the plugin itself.
+import type { CommandGroup } from '../command-line/command.js';
+import { policyFlags } from '../command-line/flags.js';
+
+export const installing: CommandGroup = {
+  title: 'Install and configure',
+  commands: [
+    {
+      name: 'manifests',
+      positionals: 'controller|webhook|agent|conductor',
+      summary: 'print the objects that install a component',
+      about: [
+        'Pipe the output to kubectl apply.',
+        'The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor is roll as a Deployment; it needs --image, -n and --pools, and takes a policy.',
+        'For a cluster without Gardener, add --in-place-pools. The controller then comes with the CRD, and the webhook can make its own certificate. The agent comes with a DaemonSet that installs it, which needs --image and -n.',
+      ],
+      flags: [
+        'image',
+        'namespace',
+        'config',
+        'memory',
+        'pools',
+        'secrets',
+        'no-heartbeat',
+        'kubernetes-version',
+        'ca-file',
+        'tls-secret',
+        ...(['in-place-pools', 'host-network', 'api-server', 'uninstall'] as const),
+        'target-user',
+        'target-secret',
+        'for',
+        'policy',
+        ...policyFlags,
+        'output',
+      ],
+      flagHelp: {
+        namespace: "namespace to install in; the controller's may come from --config instead",
+        'kubernetes-version': 'version of the API server that calls the webhook',
+        output: 'yaml or json (default: yaml)',
+      },
+      formats: ['yaml', 'json'],
+      example: 'kubectl inplace manifests controller --image registry.example/gardener-inplace:1 -n shoot--dev--demo',
+      load: () => import('../commands/manifests.js'),
+    },
+    {
+      name: 'config-secret',
+      positionals: '[FILE]',
+      summary: 'check a node config and print the Secret that node agents read',
+      about: [
+        'In a Shoot, gardenlet writes this Secret. Use this command in a cluster without gardenlet, and pipe the output to kubectl apply. It reads only the file.',
+        'The file holds one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal.',
+      ],
+      flags: ['filename', 'recursive', 'pool', 'output'],
+      flagHelp: {
+        filename: 'YAML or JSON file, or - for stdin',
+        pool: 'worker pool, for the label of the Secret, and for its name if the config has none',
+        output: 'yaml or json (default: yaml)',
+      },
+      formats: ['yaml', 'json'],
+      example: 'kubectl inplace config-secret -f workers.yaml --pool workers',
+      exitCodes: { 1: 'the config is not valid' },
+      load: () => import('../commands/config-secret.js'),
+    },
+  ],
+};
+
+export const other: CommandGroup = {
+  title: 'Other commands',
+  commands: [
+    {
+      name: 'diagram',
+      summary: 'print the phases of a node update as a diagram',
+      flags: ['format'],
+      example: 'kubectl inplace diagram --format svg > node.svg',
+      load: () => import('../commands/diagram.js'),
+    },
+    {
+      name: 'completion',
+      positionals: 'bash|zsh|fish|kubectl',
+      ignoresExtraArguments: true,
+      summary: 'print a shell completion script',
+      about: [
+        'Completes commands, flags and their values, pools, nodes, contexts and namespaces. To complete "kubectl inplace", set up the completion of kubectl itself, and save the script for kubectl as an executable named kubectl_complete-inplace on your PATH. The scripts for the shells complete "kubectl-inplace".',
+      ],
+      flags: [],
+      example: [
+        'kubectl inplace completion kubectl > ~/.local/bin/kubectl_complete-inplace',
+        'chmod +x ~/.local/bin/kubectl_complete-inplace',
+        'eval "$(kubectl-inplace completion bash)"',
+      ].join('\n'),
+      load: () => import('../commands/completion.js'),
+    },
+    {
+      name: 'version',
+      summary: 'print the version of the plugin',
+      flags: [],
+      example: 'kubectl inplace version',
+      load: async () => ({ execute: async ({ stdout, version = 'unknown' }) => void stdout.write(`kubectl-inplace ${version}\n`) }),
+    },
+    {
+      name: 'help',
+      positionals: '[COMMAND]',
+      ignoresExtraArguments: true,
+      summary: 'show help for a command',
+      flags: ['markdown'],
+      example: 'kubectl inplace help select',
+      load: () => import('../commands/help.js'),
+    },
+  ],
+};
