@@ -1,3 +1,4 @@
+import { nameOf } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, eventAccess } from '@gardener-inplace/controller';
 import {
   type Check,
@@ -51,7 +52,8 @@ const patienceMilliseconds = 10_000;
 
 /** Events expire after an hour, so the log has them too. */
 function eventLine({ type, reason, regarding, note }: Occurrence): string {
-  const subject = `${regarding.kind?.toLowerCase()}/${regarding.metadata?.name}`;
+  const name = 'name' in regarding ? regarding.name : nameOf(regarding);
+  const subject = `${regarding.kind?.toLowerCase()}/${name}`;
   return `${type === 'Warning' ? 'warning' : 'note'}: Event ${reason} on ${subject}: ${note}`;
 }
 

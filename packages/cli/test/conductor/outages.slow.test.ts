@@ -99,8 +99,9 @@ describe('roll', () => {
   it.each([
     ['', []],
     [' --probe-port 0', ['NodeReleased', 'NodesSelected', 'RolloutCompleted', 'RolloutStarted']],
-  ])('with "%s" has stored the Events %j when it ends', async (flags, reasons) => {
-    await shoot.run(`roll gpu --yes${flags}`);
+  ])('with "%s" has logged and stored the Events %j when it ends', async (flags, reasons) => {
+    const { stderr } = await shoot.run(`roll gpu --yes${flags}`);
+    expect([...stderr.matchAll(/^note: Event (\w+) on /gm)].map(([, reason]) => reason).sort()).toEqual(reasons);
     const events = shoot.cluster.store.list(resources.events) as readonly { readonly reason?: string }[];
     expect(events.map(({ reason }) => reason).sort()).toEqual(reasons);
   });

@@ -33,7 +33,7 @@ interface Action {
 
 /** A request or a command that acts before a node starts or after it ends. It must be safe to repeat. */
 export interface Hook extends Action {
-  /** Nothing waits for it. It is tried four times, and its failure is an Event. Default: false. */
+  /** Nothing waits for it. It is tried at least four times, and its failure is an Event. Default: false. */
   readonly notification?: boolean;
   /** The JSON object to send. Variables are replaced in its strings. Default: what the hook learns. Limit: 20,000 characters. */
   readonly body?: Readonly<Record<string, unknown>>;
@@ -166,7 +166,7 @@ const actions = (type: string, properties: object): Value =>
 
 export const hookList = actions('Hook', {
   ...hookFields,
-  notification: field(flag, 'Nothing waits for the hook. It is tried four times, and its failure is an Event.'),
+  notification: field(flag, 'Nothing waits for the hook. It is tried at least four times, and its failure is an Event.'),
   body: {
     type: 'object',
     title: 'an object such as { text: $(TEXT) }',
