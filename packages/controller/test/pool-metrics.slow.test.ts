@@ -1,5 +1,5 @@
 import { resources } from '@gardener-inplace/api';
-import { createMetrics, type Metrics } from '@gardener-inplace/kube-runtime';
+import { createManualClock, createMetrics, type Metrics } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy, PoolStatus } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { createPoolMetrics } from '../src/loop/pool-metrics.js';
@@ -70,6 +70,9 @@ describe('the series of a running program', () => {
     await failFirstNode('runInPlacePools');
     pool.cluster.store.remove(resources.inPlacePools, { name: 'pool' });
     await pool.wait(1);
+    // Prometheus would otherwise hold the failure against it for ten more minutes.
+    expect(await pool.gauges()).toEqual(['done']);
+    await pool.wait(3);
     expect(await pool.series(anyGauge)).toEqual([]);
   });
 });
@@ -91,7 +94,7 @@ describe('the series of a status', () => {
     ['the backup of 02:00 is running', 'BLOCKED'],
   ])('has the code %j as the reason %s', async (code, reason) => {
     const metrics = open();
-    createPoolMetrics(metrics).setStatus('gpu', waitingFor(code));
+    createPoolMetrics(metrics, createManualClock()).setStatus('gpu', waitingFor(code));
     expect(await linesOf(metrics, 'gardener_inplace_pool_blocker')).toEqual([
       `gardener_inplace_pool_blocker{pool="gpu",reason="${reason}"} 1`,
     ]);
@@ -99,7 +102,7 @@ describe('the series of a status', () => {
 
   it('tells an ill node from one that is only unavailable, and leaves other pools alone', async () => {
     const metrics = open();
-    const pools = createPoolMetrics(metrics);
+    const pools = createPoolMetrics(metrics, createManualClock());
     const ill = { name: 'a', phase: 'Idle', state: 'done', reason: 'PODS_NOT_STARTING', isIll: true } as const;
     const down = { name: 'b', phase: 'Candidate', state: 'waiting', reason: 'NOT_READY' } as const;
     for (const pool of ['gpu', 'storage']) pools.setStatus(pool, waitingFor('PODS_NOT_STARTING', [ill, down]));
@@ -112,7 +115,10 @@ describe('the series of a status', () => {
 
   it("sets an old series to 0 in a caller's registry that cannot remove it", async () => {
     const metrics = open();
-    const pools = createPoolMetrics({ ...metrics, gauge: (...definition) => ({ set: metrics.gauge(...definition).set }) });
+    const pools = createPoolMetrics(
+      { ...metrics, gauge: (...definition) => ({ set: metrics.gauge(...definition).set }) },
+      createManualClock(),
+    );
     for (const code of ['SOAKING', 'WINDOW_CLOSED']) pools.setStatus('gpu', waitingFor(code));
     expect(await linesOf(metrics, 'gardener_inplace_pool_blocker')).toEqual([
       'gardener_inplace_pool_blocker{pool="gpu",reason="SOAKING"} 0',

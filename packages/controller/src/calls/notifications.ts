@@ -38,6 +38,8 @@ interface Chat {
   /** When the chat takes the next request, by the monotonic clock. */
   readyAt: number;
   isThrottling: boolean;
+  /** It has asked for fewer requests at some time. */
+  hasLimit: boolean;
 }
 
 const unsent: CallResult = { isOk: false, detail: 'was not sent before the program ended' };
@@ -59,12 +61,13 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
   let pending = 0;
   let lostAtEnd = 0;
 
-  /** A program that ends skips the pause after a failure, but still keeps to the chat's rate. */
-  async function awaitTurn({ readyAt }: Chat, pause: number): Promise<void> {
+  /** A program that ends skips the pause after a failure. One that has only seconds left keeps to the rate only if the chat insists. */
+  async function awaitTurn({ readyAt, hasLimit }: Chat, pause: number): Promise<void> {
     const wait = Math.max(pause, readyAt - clock.monotonic());
     if (wait <= 0) return;
     await sleep(clock, wait, stopping.signal);
-    if (stopping.signal.aborted) await sleep(realClock, Math.max(0, readyAt - clock.monotonic()), aborting.signal);
+    const hasTime = ending !== undefined && !ending.interrupted.aborted;
+    if (stopping.signal.aborted && (hasTime || hasLimit)) await sleep(realClock, Math.max(0, readyAt - clock.monotonic()), aborting.signal);
   }
 
   async function deliver(chat: Chat, { make }: Message): Promise<CallResult> {
@@ -77,6 +80,7 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
       result = await make(aborting.signal);
       const asked = result.retryAfterMilliseconds;
       chat.isThrottling = asked !== undefined;
+      chat.hasLimit ||= chat.isThrottling;
       chat.readyAt = clock.monotonic() + Math.max(spacingMilliseconds, Math.min(asked ?? 0, longestRetryAfterMilliseconds));
       if (result.isOk) break;
       if (chat.isThrottling) pause = afterThrottling.shift();
@@ -121,7 +125,7 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
   return {
     /** Returns at once. `onEnd` is called exactly once, also for a message that is given up. */
     send(destination: string, make: Message['make'], onEnd: Message['onEnd']): void {
-      const chat = chats.get(destination) ?? { waiting: [], readyAt: -Infinity, isThrottling: false };
+      const chat = chats.get(destination) ?? { waiting: [], readyAt: -Infinity, isThrottling: false, hasLimit: false };
       chats.set(destination, chat);
       pending += 1;
       chat.waiting.push({ make, onEnd });

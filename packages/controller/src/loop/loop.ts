@@ -106,7 +106,7 @@ export function createLoop(options: LoopOptions): Loop {
   const informers: Record<string, Informer<KubeObject>> = { ...caches };
   const writtenTo: Record<string, Informer<KubeObject>> = { [resources.nodes.plural]: caches.nodes };
   const evictions = createEvictionMemory(() => new Date(clock.now()));
-  const poolMetrics = metrics && createPoolMetrics(metrics);
+  const poolMetrics = metrics && createPoolMetrics(metrics, clock);
   const isWatched = (metrics ?? recorder) !== undefined || log !== silentLogger;
   const calls = createPoolCalls({
     ...options.calling,

@@ -22,9 +22,5 @@ export function createPoolGauge(metrics: Metrics, name: string, help: string, la
     else current.set(pool, samples);
   }
 
-  function clear(): void {
-    for (const pool of current.keys()) replace(pool, []);
-  }
-
-  return { replace, clear };
+  return { replace };
 }

@@ -1,4 +1,4 @@
-import type { Metrics } from '@gardener-inplace/kube-runtime';
+import type { Clock, Metrics, Timer } from '@gardener-inplace/kube-runtime';
 import { phases } from '@gardener-inplace/node-state';
 import type { Blocker, Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
 import type { Interruption } from './failing-reads.js';
@@ -11,7 +11,7 @@ export interface PoolMetrics {
   setStatus(pool: string, status: PoolStatus): void;
   /** For a pool that has no status. Once it needs a person, only the numbers of nodes by phase stay as they were last seen. */
   setInterrupted(pool: string, why: Interruption): void;
-  /** Removes the gauges of a pool that is gone, or that another replica reports. */
+  /** For a pool that is gone, or that another replica reports. It counts as done for a while, and then its gauges are removed. */
   remove(pool: string): void;
   removeAll(): void;
 }
@@ -20,6 +20,16 @@ type NodeStatus = PoolStatus['nodes'][number];
 
 const poolStates: readonly PoolStatus['state'][] = ['done', 'rolling', 'waiting', 'held', 'stopped'];
 const nodeStates: readonly NodeStatus['state'][] = ['waiting', 'updating', 'failed', 'done'];
+
+/** Alerts keep the last value of a pool that nothing reports. So Prometheus has to see once that a pool's trouble is over. */
+const lingerMilliseconds = 3 * 60_000;
+const noNodes: PoolStatus = {
+  state: 'done',
+  blocker: undefined,
+  needsPerson: undefined,
+  counts: { nodes: 0, updated: 0, updating: 0, failed: 0 },
+  nodes: [],
+};
 
 /** A gate of the caller's may return any text as its code. */
 const labelOf = (code: Blocker['code']): string => (/^[A-Za-z]\w{0,62}$/.test(code) ? code : 'BLOCKED');
@@ -30,7 +40,7 @@ function sampleOf({ name, state, reason, isIll }: NodeStatus): readonly Sample[]
   return [[1, { node: name, state: isIll === true ? 'ill' : unlessIll, reason: labelOf(reason) }]];
 }
 
-export function createPoolMetrics(metrics: Metrics): PoolMetrics {
+export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
   const decisions = metrics.counter('gardener_inplace_decisions_total', 'Decisions carried out.', ['decision']);
   const calls = metrics.counter('gardener_inplace_calls_total', 'Calls of checks and hooks.', ['pool', 'kind', 'name', 'result']);
   const gauge = (name: string, help: string, ...labels: string[]) => createPoolGauge(metrics, name, help, labels);
@@ -55,19 +65,39 @@ export function createPoolMetrics(metrics: Metrics): PoolMetrics {
     gauges.blocker.replace(pool, blocker === undefined ? [] : [[1, { reason: labelOf(blocker.shownAs ?? blocker.code) }]]);
   }
 
+  function show(pool: string, { state: current, blocker, needsPerson, nodes }: PoolStatus): void {
+    const byPhase = phases.map((phase): Sample => [nodes.filter((node) => node.phase === phase).length, { phase }]);
+    const byState = nodeStates.map((state): Sample => [nodes.filter((node) => node.state === state).length, { state }]);
+    gauges.phases.replace(pool, byPhase);
+    gauges.progress.replace(pool, byState);
+    gauges.nodes.replace(pool, nodes.flatMap(sampleOf));
+    setState(pool, current, needsPerson);
+    setBlocker(pool, blocker);
+  }
+
+  /** The pools that have gauges, each with the timer that removes them. */
+  const reported = new Map<string, Timer | undefined>();
+
+  function keep(pool: string): void {
+    reported.get(pool)?.cancel();
+    reported.set(pool, undefined);
+  }
+
+  function forget(pool: string): void {
+    reported.get(pool)?.cancel();
+    reported.delete(pool);
+    for (const each of Object.values(gauges)) each.replace(pool, []);
+  }
+
   return {
     countDecision: (decision) => decisions.add({ decision }),
     countCall: (pool, { kind, name }, isOk) => calls.add({ pool, kind, name, result: isOk ? 'success' : 'failure' }),
-    setStatus(pool, { state: current, blocker, needsPerson, nodes }) {
-      const byPhase = phases.map((phase): Sample => [nodes.filter((node) => node.phase === phase).length, { phase }]);
-      const byState = nodeStates.map((state): Sample => [nodes.filter((node) => node.state === state).length, { state }]);
-      gauges.phases.replace(pool, byPhase);
-      gauges.progress.replace(pool, byState);
-      gauges.nodes.replace(pool, nodes.flatMap(sampleOf));
-      setState(pool, current, needsPerson);
-      setBlocker(pool, blocker);
+    setStatus(pool, status) {
+      keep(pool);
+      show(pool, status);
     },
     setInterrupted(pool, { blocker, needsPerson }) {
+      keep(pool);
       setBlocker(pool, blocker);
       if (!needsPerson) return;
       setState(pool, 'stopped', blocker);
@@ -75,10 +105,15 @@ export function createPoolMetrics(metrics: Metrics): PoolMetrics {
       gauges.nodes.replace(pool, []);
     },
     remove(pool) {
-      for (const each of Object.values(gauges)) each.replace(pool, []);
+      if (!reported.has(pool) || reported.get(pool) !== undefined) return;
+      show(pool, noNodes);
+      reported.set(
+        pool,
+        clock.startTimer(lingerMilliseconds, () => forget(pool)),
+      );
     },
     removeAll() {
-      for (const each of Object.values(gauges)) each.clear();
+      for (const pool of reported.keys()) forget(pool);
     },
   };
 }

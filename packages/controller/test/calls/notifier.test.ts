@@ -127,10 +127,16 @@ describe('a program that ends', () => {
     expect([await stop(), seen.requests, seen.lost]).toEqual([2, ['a at 0', 'a at 2'], ['a answered 500']]);
   });
 
-  it('sends for ten seconds at a shutdown, and reports each other message', async () => {
+  it('sends all messages at once at a shutdown, to a receiver without a limit', async () => {
     const { seen, sendMany, stop } = start([ok]);
-    sendMany(12);
-    expect([await stop(), seen.delivered.length, seen.lost]).toEqual([10, 10, [`10 ${unsent}`, `11 ${unsent}`]]);
+    sendMany(40);
+    expect([await stop(), seen.delivered.length]).toEqual([0, 40]);
+  });
+
+  it('sends for ten seconds at a shutdown to a chat with a limit, and reports each other message', async () => {
+    const { seen, sendMany, stop } = start([throttled(1), ok]);
+    sendMany(11);
+    expect([await stop(), seen.delivered.length, seen.lost]).toEqual([10, 9, [`9 ${unsent}`, `10 ${unsent}`]]);
   });
 
   const waiting = (count: number): string => `waiting for up to 5 minutes to send ${count} notifications`;
