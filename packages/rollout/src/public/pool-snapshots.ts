@@ -112,6 +112,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const peers = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
       // Pods need another node only for the sake of a budget.
       const isCovered = ownPods.some(({ pod }) => guarded.has(readableMetadata(pod).namespace));
+      // A drain also asks whether another node takes traffic.
+      const isClaimed = ownNodes.some((node) => readableMetadata(node).annotations?.[marks.target] !== undefined);
       const otherRecords = (hasControlPlane ? [...pools.values()].filter((each) => each !== own).flat() : []).flatMap(
         (deployment) => readableMetadata(deployment).annotations?.[marks.poolRecord] ?? [],
       );
@@ -143,7 +145,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
           ...(volumes !== undefined && volumes.length > 0 && { volumes }),
           ...(awayElsewhere.length === 0 ? {} : { awayElsewhere }),
           ...(hasControlPlane && { otherNodes: peers, otherRecords }),
-          ...(isCovered && { otherNodes: nodes.filter((node) => !names.has(nameOf(node))) }),
+          ...((isCovered || isClaimed) && { otherNodes: nodes.filter((node) => !names.has(nameOf(node))) }),
         },
       };
     });

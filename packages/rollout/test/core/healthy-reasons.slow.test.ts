@@ -5,7 +5,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { InPlace } from '../stories/plain-pools.js';
-import { first, gpus, podOf, ready, type Rollout, second } from '../stories/world.js';
+import { first, gpus, notReady, podOf, ready, type Rollout, second } from '../stories/world.js';
 
 const shownFor = (pool: Rollout): readonly string[] => pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
 const reasonOf = (pool: InPlace): string | undefined => findCondition({ status: pool.plan().status }, 'Complete')?.reason;
@@ -35,6 +35,17 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     expect(shownFor(pool)).toEqual(['FAILED', expect.not.stringMatching('QUEUED')]);
   });
 
+  if (!kind.endsWith('conductor'))
+    it('gives a node that has reported success five minutes to become Ready', () => {
+      const pool = kinds[kind]({}, 2);
+      pool.after(0);
+      pool.after(4);
+      pool.succeed(first).change(first, notReady).after(0);
+      expect(shownFor(pool)[0]).toBe('STARTING');
+      pool.after(6);
+      expect(shownFor(pool)).toEqual([expect.stringMatching(/^NODE_/), expect.not.stringMatching('QUEUED')]);
+    });
+
   it.each<PoolPolicy>([{}, { canary: 1 }])('gives a node five minutes to start before it is called worse, under %j', (policy) => {
     const pool = justBack(kinds[kind](policy, 2));
     expect([shownFor(pool)[0], pool.report().nodes[0]?.waitsFor]).toEqual(['STARTING', 'NODE_WORSE']);
@@ -62,6 +73,13 @@ describe('the reason of an InPlacePool', () => {
     expect(reasonOf(pool)).toBe('Updating');
     pool.update(first);
     expect(reasonOf(pool)).toBe('Updating');
+  });
+
+  it('says after five minutes that the agent has not begun', () => {
+    const pool = new InPlace({}, 1);
+    pool.after(0);
+    pool.after(5);
+    expect(reasonOf(pool)).toBe('Agent');
   });
 
   it('names the finalizer that keeps a drain, and not the budget that other nodes wait for', () => {

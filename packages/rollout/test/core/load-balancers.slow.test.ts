@@ -181,6 +181,12 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
   });
 
   if (!kind.startsWith('manual'))
+    it('allows for the delay in a window, although the measured node did not wait', () => {
+      const pool = poolOf({ loadBalancerDelay: '20m', window: '11:00-12:35' }, 3);
+      expect(pool.change(first, labelled('')).update(first)).toBe(1);
+    });
+
+  if (!kind.startsWith('manual'))
     it.each([
       ['3m', 1],
       ['6m', 0],
@@ -205,6 +211,30 @@ describe('other ways back into the load balancers', () => {
     const pool = conducted(minutes);
     pool.send(withdrawalWrites(pool.snapshot()));
     expect([traces(pool), pool.state()]).toEqual([[], state]);
+  });
+
+  it('a conductor that takes over excludes the node again', () => {
+    const pool = conducted(3);
+    pool.send(withdrawalWrites(pool.snapshot()));
+    pool.after(0);
+    expect(excluded(pool)).toEqual([first]);
+    finish(pool);
+    expect(traces(pool)).toEqual([]);
+  });
+
+  it('a person sets aside and uncordons a failed node that has left its pool', () => {
+    const pool = new Plain({ loadBalancerDelay: '3m' }, 3);
+    pool.after(0);
+    pool.after(3);
+    pool
+      .fail(first)
+      .change(first, { metadata: { labels: pool.labels('other') } })
+      .after(0);
+    expect(pool.setAside(first, { as: 'repair' })).toBeUndefined();
+    pool.after(0);
+    expect(excluded(pool)).toContain(first);
+    pool.change(first, { spec: null }).after(0);
+    expect(excluded(pool)).not.toContain(first);
   });
 
   it('a person holds the node that a conductor drains', () => {

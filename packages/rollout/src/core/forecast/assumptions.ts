@@ -34,9 +34,7 @@ export function assume(
   if (minutesPerNode !== undefined && !(minutesPerNode >= 0 && minutesPerNode < 1e9))
     throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
   const { expected, loadBalancerDelay } = known.rules;
-  // A shorter update cannot have waited for its load balancers.
-  const measured = known.durations.map((duration) => (duration < loadBalancerDelay ? duration + loadBalancerDelay : duration));
-  const median = measured.toSorted((a, b) => a - b)[Math.floor(measured.length / 2)];
+  const median = known.durations.toSorted((a, b) => a - b)[Math.floor(known.durations.length / 2)];
   const perNode = Math.round(minutesPerNode === undefined ? (median ?? expected) : minutesPerNode * minute + loadBalancerDelay);
   return { begun, perNode, maximumRounds, horizon: begun + 36_500 * day };
 }

@@ -3,6 +3,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import { isCordonOfMachineController } from '@gardener-inplace/node-state/internal';
 import type { DisruptionFacts } from '../../drain/disruptions.js';
 import { lastUpdateTimes } from '../../node/history.js';
+import { skippedDelay } from '../../node/load-balancers.js';
 import type { Blocker } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
@@ -146,9 +147,11 @@ export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blo
 }
 
 /** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
-const measuredDurations = ({ record, nodes }: RolloutContext): readonly number[] =>
-  (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
-  nodes
-    .flatMap(({ isUpdated, phase, marks: found }) => (isUpdated && phase === 'Idle' ? (lastUpdateTimes(found) ?? []) : []))
-    .map(({ begun, ended }) => ended - begun)
-    .filter((duration) => duration > 0 && duration < day);
+function measuredDurations({ record, nodes, rules }: RolloutContext): readonly number[] {
+  if (record?.progress?.expected !== undefined) return record.progress.durations;
+  return nodes.flatMap(({ node, isUpdated, phase, marks: found }) => {
+    const { begun = 0, ended = 0 } = (isUpdated && phase === 'Idle' ? lastUpdateTimes(found) : undefined) ?? {};
+    const duration = ended - begun;
+    return duration > 0 && duration < day ? duration + skippedDelay(node, rules().loadBalancerDelay) : [];
+  });
+}

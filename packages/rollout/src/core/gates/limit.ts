@@ -10,6 +10,7 @@ import { reasons } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
+import { isJustBack } from '../observe/verdicts.js';
 import { hasSlot } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -66,8 +67,9 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
   const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
   return limitUsedUp(
     limit.maxUnavailable + limit.surge,
-    holders.map(({ name, phase }) => ({
+    holders.map(({ name, phase, isReady: isUp, marks: found }) => ({
       name,
+      isDown: !isUp && (phase === 'Draining' || (phase === 'Succeeded' && !isJustBack({ marks: found }, Date.parse(rollout.now)))),
       needsRetry: phase === 'Failed',
       detail: phase === 'Idle' ? 'its slot is freed next' : undefined,
     })),
@@ -79,6 +81,8 @@ interface SlotHolder {
   readonly name: string;
   /** Its update failed, so waiting does not free the slot. */
   readonly needsRetry: boolean;
+  /** It is not Ready, and no running update explains that. */
+  readonly isDown?: boolean;
   readonly detail?: string | undefined;
 }
 
@@ -90,7 +94,8 @@ export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down:
   const failed = holders.filter(({ needsRetry }) => needsRetry);
   if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
   const help = 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
-  return blocked('NO_FREE_SLOT', cause, down.length > 0 ? { help } : { shownAs: 'QUEUED' });
+  const isOrdinary = down.length === 0 && holders.every(({ isDown }) => isDown !== true);
+  return blocked('NO_FREE_SLOT', cause, isOrdinary ? { shownAs: 'QUEUED' } : { help });
 }
 
 /** Why a node that holds no slot takes no pods. */

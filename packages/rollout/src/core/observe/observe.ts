@@ -1,4 +1,5 @@
 import { marks, type Pod } from '@gardener-inplace/api';
+import { skippedDelay } from '../../node/load-balancers.js';
 import { nameOf } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import { timestamp } from '../../objects/time.js';
@@ -133,7 +134,7 @@ function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress:
     const found = nodeNamed(name);
     if (found?.state !== 'done') return [];
     const ended = Math.min(time, Date.parse(found.endedAt ?? '') || time);
-    return [{ name, ended, grace, duration: ended - Date.parse(since) }];
+    return [{ name, ended, grace, duration: ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay) }];
   });
   if (finished.length === 0) return { ...progress, running };
   const measured = finished.filter(({ duration }) => duration > 0).sort((a, b) => a.duration - b.duration);

@@ -13,8 +13,10 @@ import { startupAllowance } from './pods.js';
 export type Outcome = readonly [track?: Track, verdict?: Verdict];
 
 /** Whether the node reported its success so recently that its kubelet, devices and own pods may still be starting. */
-export const isJustBack = ({ marks: found }: Pick<RolloutNode, 'marks'>, time: number): boolean =>
-  Math.abs(time - (successTime(found) ?? Infinity)) <= startupAllowance;
+export function isJustBack({ marks: found }: Pick<RolloutNode, 'marks'>, time: number): boolean {
+  const reportedAt = found.results.includes('successful') ? Date.parse(found.attempt?.ended ?? '') : NaN;
+  return [reportedAt, successTime(found) ?? NaN].some((each) => Math.abs(time - each) <= startupAllowance);
+}
 
 /** Checks that have begun go on while the hooks learn that the node has failed by them, or has recovered. */
 const hookBeforeChecks = (context: StartContext, { name, state, hasFailedCheck }: Track): string | undefined =>

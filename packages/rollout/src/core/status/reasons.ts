@@ -12,6 +12,7 @@ import { timeoutOf, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
+import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/verdicts.js';
 import { awaitedTrial } from '../steps/call-off.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
@@ -45,7 +46,9 @@ export function updateReason(
   // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
   const cause = phase === 'Updating' && attempt ? `${updater} has been updating since ${attempt.started}` : `waiting for ${updater}`;
   const until = deadlineOf(readyMarkSince(found), timeoutMilliseconds, now);
-  return blocked('AGENT', cause, { until, shownAs: until === undefined ? undefined : 'UPDATING' });
+  // Whatever obeys the ready label records its start within moments.
+  const isLate = phase === 'Ready' && reason !== 'ReadyForUpdate' && deadlineOf(found.readySince, startupAllowance, now) === undefined;
+  return blocked('AGENT', cause, { until, shownAs: until === undefined || isLate ? undefined : 'UPDATING' });
 }
 
 /** A node that has reported success and is not Ready. */

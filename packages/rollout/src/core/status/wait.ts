@@ -87,16 +87,16 @@ export function waitOf(rollout: RolloutContext, input: StatusInput, open: readon
   };
   const away = open.filter(({ state }) => state !== 'waiting');
   // The reason of a drain is costly, and planned only if a pause keeps its next target back or the node leaves its load balancers.
-  function isDraining({ phase, member }: Line): boolean {
-    if (phase !== 'Draining' || member === undefined) return false;
-    const isDelayed = (endOfDelay(member.node) ?? 0) > Date.parse(rollout.now);
-    return !isDelayed && (member.target !== undefined || member.selection === 'handed-over');
-  }
+  const isDelayed = ({ phase, member }: Line): boolean =>
+    phase === 'Draining' && member !== undefined && (endOfDelay(member.node) ?? 0) > Date.parse(rollout.now);
+  const isDraining = (line: Line): boolean =>
+    line.phase === 'Draining' && !isDelayed(line) && (line.member?.target !== undefined || line.member?.selection === 'handed-over');
   const stalled =
     away.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
     open.find((line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line));
   if (stalled !== undefined) return { is: 'unplanned', cause: stalled };
-  if (away.length > 0) return { is: 'updating' };
+  // A delay is no progress, or each new try of a drain would start the clock again.
+  if (away.length > 0) return { is: away.every(isDelayed) ? 'planned' : 'updating' };
   const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
   if (rollout.isPaused || (waiting.length === 0 && proof === undefined)) return { is: 'planned', isHeld: true };
   if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop)) return { is: 'planned' };

@@ -28,7 +28,7 @@ export function clockOf(rollout: RolloutContext, each: RolloutNode, since: strin
   const asking = askingOf(rollout, each, { begun, note, remaining, timeout });
   // Even the shortest timeout leaves time for one eviction.
   const patience = Math.max(timeout, evictionIntervalMilliseconds);
-  const closedAt = closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, begun) ?? Infinity;
+  const closedAt = Math.max(begun, closedSince({ rules: rules(), shootInfo: cluster.shootInfo, now }, Date.parse(since)) ?? Infinity);
   const windowEnd = closedAt + patience;
   const notedAt = Math.min(time, Math.max(begun, Date.parse(note.at ?? since)));
   const forcedAfter = (progress: number): number => asking.skipGaps(Math.min(progress, closedAt)) + patience;

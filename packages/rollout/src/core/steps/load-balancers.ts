@@ -10,6 +10,8 @@ import type { RolloutContext } from '../types.js';
 /** Another leader's clock may be this far ahead. */
 const clockSkew = minute;
 
+const withLabel = { labels: { [marks.excludeFromLoadBalancers]: ownExclusion } };
+
 /** No pod is evicted, and no update starts. */
 export interface LoadBalancerWait {
   /** When it ends, RFC 3339. Undefined until the node has its label. */
@@ -28,8 +30,7 @@ export function loadBalancerWait(rollout: RolloutContext, each: RolloutNode, sin
   const time = Date.parse(rollout.now);
   const delay = rollout.rules().loadBalancerDelay;
   const end = endOfDelay(each.node);
-  if (delay > 0 && needsLabel(rollout, each, since))
-    return { until: undefined, writes: [waitUntil(each, time + delay, { labels: { [marks.excludeFromLoadBalancers]: ownExclusion } })] };
+  if (delay > 0 && needsLabel(rollout, each, since)) return { until: undefined, writes: [waitUntil(each, time + delay, withLabel)] };
   if (end === undefined || end <= time) return undefined;
   const isShortened = end > time + delay + clockSkew;
   return { until: timestamp(end), writes: isShortened ? [waitUntil(each, time + delay)] : [] };
@@ -46,6 +47,12 @@ function needsLabel({ cluster, disruptions }: RolloutContext, { node, marks: fou
   const wasRemoved = end !== undefined && end > Date.parse(since);
   if (wasRemoved || !found.cordoned) return false;
   return cluster.nodes.some(takesTraffic) || disruptions.facts.otherNodes?.().some(takesTraffic) === true;
+}
+
+/** For a node that is past its drain and has lost our label, as with a conductor that was evicted from it. Nothing waits for that. */
+export function exclusionWrites(rollout: RolloutContext, each: RolloutNode): readonly Write[] {
+  const isDue = rollout.rules().loadBalancerDelay > 0 && endOfDelay(each.node) === undefined && needsLabel(rollout, each, rollout.now);
+  return isDue ? [waitUntil(each, Date.parse(rollout.now), withLabel)] : [];
 }
 
 function waitUntil({ node }: RolloutNode, end: number, changes: object = {}): Write {

@@ -37,7 +37,7 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   if (isGivenUp && found.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
-  if (found.claim === undefined && isExclusionLeftOver(each.node)) {
+  if ((found.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(each.node)) {
     return ['the node is back in service, but was still excluded from its load balancers', ['rejoin load balancers']];
   }
   if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {

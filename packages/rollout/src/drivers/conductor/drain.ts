@@ -11,6 +11,7 @@ import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
 import { awaitedTrial, awaitedVerdict, whyCalledOff } from '../../core/steps/call-off.js';
 import { drainOf } from '../../core/steps/drain.js';
+import { exclusionWrites } from '../../core/steps/load-balancers.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { ObservedNode } from './observe.js';
 import type { ConductorWrite, DrainingWrite } from './types.js';
@@ -54,12 +55,16 @@ export function releaseWrites(seen: ObservedNode, owner: string): readonly Condu
   return [isOurs ? nodeWrite('give-back', seen, metadata, { unschedulable: null }) : nodeWrite('note', seen, metadata)];
 }
 
+const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
+
 /** The next writes for a node of the pool that does not start with this plan. */
 export function drainStep(view: ConductorView, rollout: ConductorRollout, each: ConductedNode): readonly DrainingWrite[] {
   const { name, node, marks: found } = each;
   const [{ now, cluster, disruptions }, since] = [rollout, conductedSince(node)];
   if (found.cordonOwner === undefined && !each.isCandidate && node.metadata?.annotations?.[marks.drainRefused] !== undefined)
     return [nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } })];
+  const isHandedOver = each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
+  if (isHandedOver && cluster.evictions !== undefined) return having('note', exclusionWrites(rollout, each));
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
   const isUnwanted = since === undefined || requestGate(node, rollout) !== undefined || view.started.get(name)?.isSuperseded === true;
   if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined) return releaseWrites(each, view.owner);
@@ -81,7 +86,6 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
     };
     return [nodeWrite('give-back', each, rejoining(each, annotations), { unschedulable: null })];
   }
-  const having = (purpose: 'note' | 'drain', writes: readonly Write[]) => writes.map((write) => ({ ...write, purpose }) as DrainingWrite);
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
   const isForced = !isGuarded && plan.end.length + plan.remove.length > 0 && awaitedVerdict(rollout, each) === undefined;
   if (

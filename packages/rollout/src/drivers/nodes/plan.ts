@@ -1,6 +1,7 @@
 import { marks, type Node, requireTimestamp } from '@gardener-inplace/api';
-import { isAtWork } from '@gardener-inplace/node-state/internal';
+import { isAtWork, readMarks } from '@gardener-inplace/node-state/internal';
 import { isClosedBy } from '../../node/closed.js';
+import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { nameOf } from '../../objects/helpers.js';
 import { requireValidPolicy } from '../../policy/check.js';
@@ -11,7 +12,7 @@ import { noProgress, type RolloutProgress } from '../../core/record/progress.js'
 import { type Stall, withClock } from '../../core/record/stall.js';
 import { planCandidates } from '../../core/steps/candidates.js';
 import { closingsOf, opening, planOpenings } from '../../core/steps/closing.js';
-import type { UpdateContext } from '../../core/steps/driver.js';
+import { markNode, type UpdateContext } from '../../core/steps/driver.js';
 import { giveBack, planReleases, reachedTarget } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
@@ -120,11 +121,23 @@ function withClosedLeavers(rollout: RolloutContext, progress: RolloutProgress | 
   return kept.length === 0 ? progress : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
 }
 
+/** A failed node that has left the pool and is set aside keeps its marks, and a person uncordons it. */
+function rejoinings(rollout: UpdateContext): readonly Decision[] {
+  const { setAside, cluster, nodes } = rollout;
+  const left = setAside.size === 0 ? [] : cluster.nodes.filter((node) => setAside.has(nameOf(node)) && isExclusionLeftOver(node));
+  return decideEach(left, (node) => {
+    if (nodes.some(({ name }) => name === nameOf(node))) return undefined;
+    const writes = markNode(rollout, { node, marks: readMarks(node) }, ['rejoin load balancers']);
+    return decide('configure', `Node/${nameOf(node)}`, 'the node is back in service', writes);
+  });
+}
+
 function decisionsOf(rollout: UpdateContext, { closing, grants, progress }: Selection, left: Leavers): readonly Decision[] {
   return compatible(rollout, [
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
     ...decideEach(left, (each) => (isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'))),
+    ...rejoinings(rollout),
     ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
     ...planOpenings(rollout),
     ...planCandidates(rollout),
