@@ -218,7 +218,7 @@ it('has a case for every command and for every type of action', () => {
 
 it('finds no advice in the source that bypasses the table of commands', () => {
   const source = join(import.meta.dirname, '../../src');
-  const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) => /^(?!help|commands\.ts).*\.ts$/.test(file));
+  const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) => /^(?!help|command-groups).*\.ts$/.test(file));
   const lines = files.flatMap((file) => readFileSync(join(source, file), 'utf8').split('\n'));
   const isText = (line: string): boolean => !/^\s*(\/?\*|\/\/)/.test(line) && !line.includes('--help');
   const found = lines

@@ -49,7 +49,7 @@ describe.each([
     ['status workers -o html', /The pool has the target v2\. 1 of 6 up to date\.[^]*w3<\/a>: disk full/],
     ['explain workers', /^pool workers \(Auto\): 1 of 6 nodes updated, 1 failed\n {2}versions: target v2;/],
     ['explain w5', /agent: reported error at 2026-11-30T11:00:00Z: exit code 127\n/],
-    ['explain w4', /NO_REPORT: [^]*agent: no report\n/],
+    ['explain w4', /has not said whether the node is up to date[^]*agent: no report\n/],
     ['explain both', /POOL_OVERLAP: the pools hand, workers all select both/],
     ['drain-check workers --fail-on none', /shop\/bare on w2[^]*Checked 2 nodes/],
     ['plan workers', /record +InPlacePool\/workers/],
@@ -114,7 +114,7 @@ it('status --watch follows the reports', async () => {
   const report = (node: Node): Node => ({ ...node, metadata: { ...node.metadata, ...plainNode('w1', workers, 'up-to-date').metadata } });
   const write = (text: string): void => (frames.push(text) === 1 ? landscape?.changeNode('w1', report) : interrupt.abort());
   await landscape.inplaceWith({ stdout: { write }, signal: interrupt.signal }, 'status', '--watch');
-  expect(frames).toEqual([expect.stringContaining('NO_REPORT'), expect.stringContaining('Complete')]);
+  expect(frames).toEqual([expect.stringContaining('has not said whether'), expect.stringContaining('Complete')]);
 });
 
 describe("beside Gardener's pools", () => {
