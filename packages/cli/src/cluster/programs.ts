@@ -15,6 +15,8 @@ const [controllerLease, managerLease] = leaderLeases;
 
 /** A standby replica takes over within seconds of the end of a Lease, whether that has run out or was released. */
 const takeOverSeconds = 15;
+/** Only our controller renews its Lease by the server's clock. The clock of another program may be behind. */
+const clockSkewSeconds = 60;
 const defaultDurationSeconds = 15;
 
 const getLease = ({ options }: Cluster, client: KubeClient, namespace: string, name: string): Promise<Lease | undefined> =>
@@ -23,8 +25,9 @@ const getLease = ({ options }: Cluster, client: KubeClient, namespace: string, n
 /** The one that was renewed last, if all have lapsed. `cluster.now` is the server's time, whatever this computer's clock says. */
 function lapsedOf(cluster: Cluster, leases: readonly Lease[]): LapsedLease | undefined {
   const renewedAt = ({ spec }: Lease): number => Date.parse(spec?.renewTime ?? '');
+  const allowanceOf = (lease: Lease): number => (nameOf(lease) === controllerLease ? takeOverSeconds : clockSkewSeconds);
   const endOf = (lease: Lease): number =>
-    renewedAt(lease) + ((lease.spec?.leaseDurationSeconds ?? defaultDurationSeconds) + takeOverSeconds) * 1000;
+    renewedAt(lease) + ((lease.spec?.leaseDurationSeconds ?? defaultDurationSeconds) + allowanceOf(lease)) * 1000;
   // One that was never held says nothing.
   const held = leases.filter((lease) => !Number.isNaN(renewedAt(lease)));
   const [last] = held.toSorted((a, b) => renewedAt(b) - renewedAt(a));
@@ -49,10 +52,14 @@ export async function readLeaders(cluster: Cluster, namespace: string): Promise<
 export async function readControllerLease(cluster: Cluster, { deployments }: ClusterObjects): Promise<LapsedLease | undefined> {
   const { target, namespace, options } = cluster;
   const all = await ifVisible(listAll<Lease>(target, resources.leases, { ...options, fieldSelector: `metadata.name=${controllerLease}` }));
-  const leases = all?.items ?? (namespace === undefined ? [] : [await getLease(cluster, target, namespace, controllerLease)]);
+  const found = all?.items ?? (namespace === undefined ? [] : [await getLease(cluster, target, namespace, controllerLease)]);
+  const leases = found.filter((lease) => lease !== undefined);
+  if (leases.every((lease) => lapsedOf(cluster, [lease]) === undefined)) return undefined;
   // A controller of Machines has a Lease of the same name.
-  const withMachines = new Set(cluster.control === target ? deployments.map(({ metadata }) => metadata?.namespace) : []);
-  const ours = leases.flatMap((lease) => (lease === undefined || withMachines.has(lease.metadata?.namespace) ? [] : lease));
+  const everywhere = await ifVisible(listAll(target, resources.machineDeployments, options));
+  const visible = everywhere?.items ?? (cluster.control === target ? deployments : []);
+  const withMachines = new Set(visible.map(({ metadata }) => metadata?.namespace));
+  const ours = leases.filter(({ metadata }) => !withMachines.has(metadata?.namespace));
   return lapsedOf(cluster, ours);
 }
 

@@ -91,6 +91,20 @@ describe("the Lease of the InPlacePools' controller", () => {
     expect(await isMissed()).toBe(true);
   });
 
+  it.each([
+    ['11:00:00', '11:59:58', true],
+    ['11:59:58', '11:00:00', false],
+  ])('renewed at %s, beside one of Machines outside -n renewed at %s, is missed: %s', async (ours, theirs, wanted) => {
+    landscape = await after(
+      withMachines('Auto'),
+      putLease('inplace', controller, renewed(ours)),
+      putLease(namespace, controller, renewed(theirs)),
+    )();
+    landscape.cluster.store.put(resources.inPlacePools, plainPool('os'));
+    const { stdout } = await landscape.inplace('status', '-n', 'default');
+    expect(stdout.includes('no controller is active')).toBe(wanted);
+  });
+
   it('does not fail a wait for a pool that is complete', async () => {
     const pool = plainPool('os');
     landscape = await after(() => startPlainCluster([pool, plainNode('os-1', pool, 'up-to-date')]), lapsed('inplace'))();
@@ -99,6 +113,15 @@ describe("the Lease of the InPlacePools' controller", () => {
       stdout: expect.stringContaining('no controller is active'),
     });
   });
+});
+
+it.each([
+  ['11:59:00', false],
+  ['11:58:30', true],
+])('machine-controller-manager, whose own clock said %s at its last renewal, is missed: %s', async (time, wanted) => {
+  const leases = [putLease(namespace, controller, renewed('11:00:00')), putLease(namespace, 'machine-controller-manager', renewed(time))];
+  landscape = await after(withMachines('Auto'), ...leases)();
+  expect((await landscape.inplace('status')).stdout.includes('neither gardener-inplace-controller nor')).toBe(wanted);
 });
 
 it('says of a pool under runNodeRollout only what its Leases show', async () => {
@@ -120,13 +143,15 @@ it('says of a pool under runNodeRollout only what its Leases show', async () => 
   await begun;
   expect(decodeNode(landscape.node('m1')).phase).toBe('Updating');
   const alive = await outputs('m1', () => new Date());
+  const behind = await outputs('m1', () => new Date(Date.now() + 35_000));
   // Seen from later, the program has stopped renewing.
   const dead = await outputs('m1', () => new Date(Date.now() + 120_000));
   stop.abort();
   await rolling;
   await client.close();
   const isMissed = (text: string): boolean => text.includes("the pool's program is not active");
-  expect([alive.map(isMissed), dead.map(isMissed)]).toEqual([
+  expect([alive.map(isMissed), behind.map(isMissed), dead.map(isMissed)]).toEqual([
+    [false, false, false],
     [false, false, false],
     [true, true, true],
   ]);
