@@ -3,6 +3,7 @@ import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { decodeNode, type Finding, lint } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import type { Call } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { formatOf, print } from '../output/print.js';
 import { table } from '../output/block.js';
 import { needsOf, reportPools } from '../output/pool-report.js';
@@ -10,7 +11,8 @@ import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { leaderOf, loadObjects, nodesAndPods, noteMissingNodes } from '../pools/pool-objects.js';
-import { explainFailure } from '../problem/explain-failure.js';
+import { explainFailure, isRefusal } from '../problem/explain-failure.js';
+import type { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 
 interface NodeFindings {
@@ -21,7 +23,8 @@ interface NodeFindings {
 /** Finds stale or contradictory labels and annotations on nodes. Exits with 1 if there are any. */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
-  const loaded = await poolsIfVisible(call, 'none');
+  const pools = await tryPools(call, 'none');
+  const { loaded } = pools;
   const { nodes } = loaded?.objects ?? (await nodesAndPods(call, false));
   if (loaded !== undefined) noteMissingNodes(call, loaded.objects);
   const leader = await leaderOf(call);
@@ -30,33 +33,47 @@ export async function execute(call: Call): Promise<number> {
     .filter(({ findings }) => findings.length > 0);
   if (leader === undefined && nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node)))
     writeLine(call.stderr, 'note: nodes do not show which controller is running; assuming gardener-inplace-controller');
-  const needs = affected.length === 0 ? await needsIn(call, loaded) : [];
+  const needs = affected.length === 0 ? await needsIn(call, pools) : [];
   print(call, {
     data: { nodes: affected },
-    blocks: () => [affected.length === 0 ? allClear(needs, nodes) : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf))],
+    blocks: () => [
+      affected.length === 0
+        ? allClear(needs, nodes, loaded !== undefined)
+        : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf)),
+    ],
     names: affected.map(({ node }) => `node/${node}`),
   });
   return affected.length === 0 ? 0 : 1;
 }
 
-/** The right to list nodes is enough for this command. */
-const poolsIfVisible = (call: Call, needed: NeededPods): Promise<LoadedPools | undefined> =>
-  loadObjects(call, needed).catch((error: unknown) =>
-    explainFailure(error).code === 'Forbidden' ? undefined : Promise.reject(error as Error),
+/** The pools, or the server's reason for not showing them. */
+type Pools = { readonly loaded: LoadedPools; readonly refusal?: never } | { readonly loaded?: never; readonly refusal: Problem };
+
+/** The nodes are enough for this command, so no other request may fail it. */
+const tryPools = (call: Call, needed: NeededPods): Promise<Pools> =>
+  loadObjects(call, needed).then(
+    (loaded) => ({ loaded }),
+    (error: unknown) => (isRefusal(error) ? { refusal: explainFailure(error) } : Promise.reject(error as Error)),
   );
 
 /** Pods are read only if a pool seems to need a person without them. */
-async function needsIn(call: Call, withoutPods: LoadedPools | undefined): Promise<readonly string[]> {
-  const judge = (loaded: LoadedPools | undefined) => (loaded === undefined ? [] : needsOf(reportPools(call, loaded, {}, nowOf(call))));
+async function needsIn(call: Call, withoutPods: Pools): Promise<readonly string[]> {
+  // A user who may list only nodes expects no word about pools.
+  if (withoutPods.refusal?.code === 'Forbidden') return [];
+  const judge = ({ loaded, refusal }: Pools): readonly string[] =>
+    loaded === undefined
+      ? [`the pools could not be checked (${refusal.code}); see ${commandsFor(call).status()}`]
+      : needsOf(reportPools(call, loaded, {}, nowOf(call)));
   const needs = judge(withoutPods);
-  return needs.length === 0 || call.flags.filename ? needs : judge(await poolsIfVisible(call, { about: 'reasons' }));
+  return needs.length === 0 || call.flags.filename || withoutPods.refusal ? needs : judge(await tryPools(call, { about: 'reasons' }));
 }
 
 /** Marks that are in order may say that an update has failed. */
-function allClear(needs: readonly string[], nodes: readonly Node[]): readonly string[] {
+function allClear(needs: readonly string[], nodes: readonly Node[], knowsPools: boolean): readonly string[] {
   const failed = nodes.filter((node) => decodeNode(node).phase === 'Failed').map(nameOf);
   if (needs.length + failed.length === 0) return ['No problems found.'];
-  const troubles = needs.length > 0 ? needs : [`the update has failed on ${listed(failed)}`];
+  const isSaid = failed.length === 0 || (knowsPools && needs.length > 0);
+  const troubles = isSaid ? needs : [`the update has failed on ${listed(failed)}`, ...needs];
   return ['No label or annotation is stale or contradictory, but:', ...troubles.map((line) => `  ${line}`)];
 }
 

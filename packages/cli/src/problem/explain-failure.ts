@@ -8,7 +8,7 @@ interface Refusal {
   readonly message: string;
 }
 
-const isRefusal = (error: unknown): error is Refusal => error instanceof Error && error.name === 'KubeError' && 'reason' in error;
+export const isRefusal = (error: unknown): error is Refusal => error instanceof Error && error.name === 'KubeError' && 'reason' in error;
 
 /** Rights that were looked for before the work, and not found; recognised by its shape as well. */
 const isLackOfRights = (error: unknown): error is Error & { readonly code: string; readonly help: string } =>
