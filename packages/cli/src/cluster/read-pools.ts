@@ -117,7 +117,11 @@ async function load(
   const source = podSource(cluster, list);
   const readPods = async (): Promise<readonly Pod[]> => {
     if (typeof needed === 'string') return needed === 'all' ? source.list({}) : [];
-    return readNeededPods({ ...known, budgets: budgets ?? [] }, { ...needed, now: cluster.now() }, source);
+    // A subject is taken for a pool first, but the user may mean a node of the same name.
+    const pools = [...[...withMachines, ...nodesAlone].map(({ name }) => name), ...[...plain.items, ...leases].map(nameOf)];
+    const isAmbiguous = [pools, nodes.map(nameOf)].every((names) => names.some((name) => name === needed.subject));
+    const subject = isAmbiguous ? undefined : needed.subject;
+    return readNeededPods({ ...known, budgets: budgets ?? [] }, { ...needed, subject, now: cluster.now() }, source);
   };
   const pods = await mayFail(readPods());
   const volumes = hasClaims(pods ?? []) ? await source.volumes() : [];

@@ -19,6 +19,8 @@ export interface Call extends RunOptions {
   readonly positionals: readonly string[];
   /** The positionals, each with what was typed before it. */
   readonly names?: readonly Name[];
+  /** The same for `--pool`. */
+  readonly pool?: Name | undefined;
   readonly flags: FlagValues;
 }
 

@@ -51,22 +51,35 @@ function poolFlagOf({ flags: { pool } }: Call): readonly Name[] {
   return [kind !== undefined && placeholders[kind] === 'POOL' ? { kind, name } : { name: pool }];
 }
 
+/** A command reads one namespace, so a name that has one sets it for all the others. */
+function namespaceOf(names: readonly Name[], { flags, command }: Call): string | undefined {
+  const typed = names.flatMap(({ namespace }) => namespace ?? []);
+  const all = new Set(flags.namespace ? [...typed, flags.namespace] : typed);
+  if (all.size <= 1) return typed[0];
+  throw new Problem('USAGE', {
+    where: `kubectl inplace ${command}`,
+    detail: `the arguments name several namespaces: ${[...all].join(', ')}`,
+    help: 'run the command once for each namespace, and leave out -n or give it the same one',
+  });
+}
+
 const needsLookUp = ({ kind }: Name): boolean => kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';
 
 /**
  * The call with plain names as its positionals and its `--pool`. A Machine stands for its node, and a MachineSet or MachineDeployment for
  * its pool.
  *
- * @throws Problem for a name of a kind that the command does not take, or of a machine object that does not exist.
+ * @throws Problem for a name of a kind that the command does not take, of a machine object that does not exist, or of several
+ *   namespaces.
  */
 export async function withPlainNames(given: Call, command: Command): Promise<Call> {
   const positionals = given.positionals.map((word) => readName(word, command));
   const typed = [...positionals, ...poolFlagOf(given)];
-  const namespace = positionals.find((each) => each.namespace !== undefined)?.namespace;
+  const namespace = namespaceOf(positionals, given);
   const located = namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
   const found = typed.some(needsLookUp) ? await (await import('../pools/machine-names.js')).lookUpMachines(located, typed) : undefined;
   const { call, names: all } = found ?? { call: located, names: typed };
   const names = all.slice(0, positionals.length);
-  const pool = all[positionals.length]?.name;
-  return { ...call, names, positionals: names.map(({ name }) => name), flags: { ...call.flags, ...(pool !== undefined && { pool }) } };
+  const pool = all[positionals.length];
+  return { ...call, names, pool, positionals: names.map(({ name }) => name), flags: { ...call.flags, ...(pool && { pool: pool.name }) } };
 }

@@ -8,7 +8,7 @@ import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
-import { hasPlacedPods, ifGiven, knownPools, type LoadedPools, withoutNamesakes } from '../pools/find-pool.js';
+import { hasPlacedPods, ifGiven, knownPools, type LoadedPools, meansNode, withoutNamesakes } from '../pools/find-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -129,7 +129,7 @@ function targetsOf(call: Call, loaded: LoadedPools, policy: PoolPolicy, subject:
   const pending = byPool.flatMap((all) =>
     all.some(({ needsUpdate }) => needsUpdate) ? all.filter(({ needsUpdate }) => needsUpdate) : all,
   );
-  const ofPool = pending.filter(({ pool }) => pool === (subject ?? pool));
+  const ofPool = meansNode(call) ? [] : pending.filter(({ pool }) => pool === (subject ?? pool));
   const found = ofPool.length > 0 ? ofPool : [...byPool.flat(), ...others].filter(({ node }) => node === (subject ?? node));
   if (subject === undefined && ofPool.length > 0 && others.length > 0)
     writeLine(call.stderr, `note: skipping ${counted(others.length, 'node')} in no in-place pool; name a node to check it`);

@@ -3,18 +3,17 @@ import { possibleTransitions, type Transition } from '@gardener-inplace/node-sta
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { sentenceKeyOf, sentenceOf } from '../output/advice.js';
+import { sentenceKeyOf, sentenceOf, shortSentence } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { checkLines, dataOf, isAboutProgram, needLines, reasonOf, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
 import { displayName } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
-import { shorten } from '../output/sanitize.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { knownPools, refuseStranded, withoutNamesakes } from '../pools/find-pool.js';
+import { knownPools, meansNode, refuseStranded, withoutNamesakes } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
@@ -28,14 +27,14 @@ export async function execute(call: Call): Promise<void> {
   const policy = await readPolicy(call);
   const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject }), call.names?.[0]);
   const pools = reportPools(call, loaded, policy, nowOf(call));
-  const answer = answerOf(subject, pools);
+  const answer = answerOf(subject, meansNode(call), pools);
   if (answer === undefined) {
     if (!call.flags.filename) refuseStranded(call, loaded, subject);
     const names = pools.flatMap(({ pool, report }) => [pool, ...report.nodes.map(({ node, missingNode = node }) => missingNode)]);
     const isInNoPool = pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
-      detail: isInNoPool ? 'no in-place pool has this node' : 'no in-place pool or node has this name',
+      detail: isInNoPool ? 'no in-place pool has this node' : `no ${meansNode(call) ? 'node' : 'in-place pool or node'} has this name`,
       help: suggesting(subject, names, knownPools(loaded.pools)),
     });
   }
@@ -53,8 +52,8 @@ function subjectOf(call: Call): string {
   });
 }
 
-function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | undefined {
-  const named = pools.find(({ pool }) => pool === subject);
+function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool[]): Answer | undefined {
+  const named = isNode ? undefined : pools.find(({ pool }) => pool === subject);
   if (named !== undefined)
     return { data: dataOf(named), blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
   // Of several InPlacePools, the one that has come furthest with the node is first.
@@ -66,7 +65,7 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
     .sort((a, b) => rankOf(a.report) - rankOf(b.report));
   if (first !== undefined) {
     const { pool, report } = first;
-    const also = others.map((each) => `  also in pool ${each.pool.pool}: ${reasonOf(each.report)}: ${shorten(each.report.detail)}`);
+    const also = others.map((each) => `  also in pool ${each.pool.pool}: ${reasonLine(each.report)}`);
     const next = possibleTransitions(report.phase);
     const warnings = pool.report.warnings.filter((warning) => warning.nodes?.includes(subject) || isAboutProgram(warning));
     return {
@@ -85,6 +84,8 @@ function answerOf(subject: string, pools: readonly ReportedPool[]): Answer | und
   return undefined;
 }
 
+const reasonLine = (report: NodeReport): string => `${reasonOf(report)}: ${shortSentence(report.detail, report.blocker)}`;
+
 const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): string => `  warning: ${detail} (${code}); ${help}`;
 
 /** `limit` bounds every list, so that large pools stay readable. */
@@ -100,7 +101,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     grouped(sameCode, sentenceKeyOf).map((same) => {
       const [{ blocker }] = same;
       const names = same.map(({ node, missingNode = node }) => missingNode);
-      return `  ${reasonOf(same[0])}: ${listed(same.map(displayName), limit)}: ${shorten(sentenceOf(blocker, advice, names))}`;
+      return `  ${reasonOf(same[0])}: ${listed(same.map(displayName), limit)}: ${shortSentence(sentenceOf(blocker, advice, names), blocker)}`;
     });
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
@@ -129,11 +130,11 @@ function nextSteps({ next, leader, poolStatus }: ReportedPool['report']): readon
 }
 
 function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
-  const { phase, waitsFor, detail, evacuations, findings, notes, agentProblems = [] } = report;
+  const { phase, waitsFor, evacuations, findings, notes, agentProblems = [] } = report;
   const { until } = report.blocker;
   return [
     `node/${report.missingNode ?? report.node} of pool ${pool.pool}: ${phase}`,
-    `  ${reasonOf(report)}: ${shorten(detail)}`,
+    `  ${reasonLine(report)}`,
     ...(until === undefined ? [] : [`  until: ${until}`]),
     ...needLines(pool, [report]).map((line) => `  its pool ${line}`),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),

@@ -2,7 +2,8 @@ import { holdOf } from '@gardener-inplace/rollout';
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
-import { shorten, writeLine } from '../output/sanitize.js';
+import { shortSentence } from '../output/advice.js';
+import { writeLine } from '../output/sanitize.js';
 import type { Pool, PoolMember } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 import { reportPools } from '../output/pool-report.js';
@@ -23,7 +24,7 @@ export async function execute(call: Call): Promise<number> {
   return withCluster(call, async (cluster) => {
     const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
     const visible = await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr);
-    const loaded = narrowPools(visible, call.flags.pool);
+    const loaded = narrowPools(visible, call.pool);
     const members = call.flags.all ? allCandidates(call, loaded) : nodeNames(call).map(indexMembers(call, loaded));
     const contested = contestedNodes(visible);
     const unclear = call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
@@ -72,10 +73,11 @@ function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
 function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<string>): void {
   const usual = new Set(['MANUAL', 'SLOT', 'NO_FREE_SLOT', 'NOTHING_TO_SELECT']);
   for (const { orchestration, report } of reportPools(call, loaded, {}, nowOf(call))) {
-    for (const { node, waitsFor, detail, notes } of report.nodes.filter((each) => names.has(each.node))) {
-      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) writeLine(call.stderr, `note: node/${node}: ${shorten(detail)}`);
+    for (const { node, waitsFor, detail, blocker, notes } of report.nodes.filter((each) => names.has(each.node))) {
+      if (orchestration !== 'Unknown' && !usual.has(waitsFor))
+        writeLine(call.stderr, `note: node/${node}: ${shortSentence(detail, blocker)}`);
       if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
-        writeLine(call.stderr, `warning: roll would not select node/${node} now: ${shorten(detail)}`);
+        writeLine(call.stderr, `warning: roll would not select node/${node} now: ${shortSentence(detail, blocker)}`);
       for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
     }
   }

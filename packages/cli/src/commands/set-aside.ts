@@ -83,11 +83,11 @@ async function decide(
 ): Promise<Write | undefined> {
   const loaded = await readVisiblePools(cluster, 'none');
   const visible = loaded.pools;
-  const { pool: wanted } = call.flags;
+  const { name: wanted, kind = 'pool' } = call.pool ?? {};
   // A pool that has lost its last node is known by its Lease alone.
-  const isEmpty = wanted !== undefined && isPoolName(wanted) && !visible.some((pool) => pool.name === wanted);
+  const isEmpty = wanted !== undefined && kind === 'pool' && isPoolName(wanted) && !visible.some((pool) => pool.name === wanted);
   const results = await Promise.all(
-    (isEmpty ? [poolOfNodes(emptyPool(wanted), loaded.objects)] : onlyPool(visible, wanted)).map(async (pool) => {
+    (isEmpty ? [poolOfNodes(emptyPool(wanted), loaded.objects)] : onlyPool(visible, call.pool)).map(async (pool) => {
       const lease = pool.mayBeConducted ? await ifVisible(readLease(cluster, pool.name)) : undefined;
       return { pool, lease, result: pool.setAside(name, decision, { lease, now: cluster.now() }) };
     }),

@@ -3,7 +3,8 @@ import { timeText } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
-import { shorten, writeLine } from '../output/sanitize.js';
+import { shortSentence } from '../output/advice.js';
+import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
@@ -71,7 +72,7 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
   const groups = grouped(left, ({ reason = '' }) => reason);
   const notes = (isWide ? groups : groups.slice(0, shownReasons)).map((group) => {
     const names = group.map(({ name }) => name);
-    return `${listed(names, isWide ? Infinity : 20)}; ${shorten(group[0].reason ?? '')}`;
+    return `${listed(names, isWide ? Infinity : 20)}; ${shortSentence(group[0].reason ?? '', group[0].blocker)}`;
   });
   if (notes.length < groups.length) notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);

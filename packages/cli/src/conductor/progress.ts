@@ -84,5 +84,5 @@ function rowOf(node: ConductorNode, { plan, now, advice }: Progress): readonly s
   const slot = plan.record?.slots.find((each) => each.node === node.name);
   const origin = slot?.foreignRound === undefined ? '-' : 'selected by someone else';
   const age = slot === undefined ? '-' : durationText(Date.parse(now) - Date.parse(slot.startedAt));
-  return [node.name, node.state, age, shorten(skipOf(node, advice) ?? node.detail ?? (slot?.isCanary ? 'canary' : origin))];
+  return [node.name, node.state, age, skipOf(node, advice) ?? shorten(node.detail ?? (slot?.isCanary ? 'canary' : origin))];
 }

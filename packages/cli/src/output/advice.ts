@@ -121,6 +121,12 @@ export function sentenceOf(blocker: Blocker, advice: Advice, shownWith: readonly
   return `${blocker.cause}; ${helpOf(blocker, advice, shownWith)}`;
 }
 
+/** A blocker's sentence for text output. Only its cause is shortened, so that an advised command stays whole. */
+export const shortSentence = (sentence: string, blocker: Pick<Blocker, 'cause'> | undefined): string =>
+  blocker !== undefined && sentence.startsWith(blocker.cause)
+    ? shorten(blocker.cause) + sentence.slice(blocker.cause.length)
+    : shorten(sentence);
+
 /** The same for nodes that one sentence can be about. */
 export function sentenceKeyOf({ node, missingNode = node, blocker: { cause, help, action } }: NodeReport): string {
   const subject = action?.node === missingNode ? undefined : action?.node;
@@ -129,7 +135,7 @@ export function sentenceKeyOf({ node, missingNode = node, blocker: { cause, help
 
 /** The blocker's `detail` for text output, which leaves out help that is the same for every blocker with its code. */
 export const detailOf = (blocker: Blocker, advice: Advice, shownWith: readonly string[] = []): string =>
-  shorten(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker, advice, shownWith));
+  shortSentence(blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker, advice, shownWith), blocker);
 
 const withHelp = <Found extends PoolWarning | AgentProblem>(found: Found, advice: Advice): Found => ({
   ...found,

@@ -3,7 +3,7 @@ import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { adviceFor } from '../pools/pool-advice.js';
 import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
-import { type Advice, advisedReport, sentenceOf } from './advice.js';
+import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
 import { shorten } from './sanitize.js';
 
 export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] =>
@@ -38,7 +38,8 @@ function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { comman
 export function needLines({ report: { poolStatus }, advice }: ReportedPool, shown: readonly NodeReport[] = []): readonly string[] {
   const { needsPerson: need } = poolStatus;
   if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  return [`needs a person (${need.code}): ${shorten(sentenceOf(need, { ...advice, wait: 'find out why this does not end' }))}`];
+  const sentence = sentenceOf(need, { ...advice, wait: 'find out why this does not end' });
+  return [`needs a person (${need.code}): ${shortSentence(sentence, need)}`];
 }
 
 /** The same for several pools, each by its name. */
@@ -49,7 +50,8 @@ export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
 export function waitLines({ report: { poolStatus, nodes }, advice }: ReportedPool): readonly string[] {
   const { blocker, needsPerson } = poolStatus;
   const isSaid = needsPerson !== undefined || nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
-  return blocker === undefined || isSaid ? [] : [`waits (${blocker.shownAs ?? blocker.code}): ${shorten(sentenceOf(blocker, advice))}`];
+  if (blocker === undefined || isSaid) return [];
+  return [`waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(sentenceOf(blocker, advice), blocker)}`];
 }
 
 /** A plan for nodes without Machines, in the form of the report of a pool with Machines. */

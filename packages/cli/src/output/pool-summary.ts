@@ -3,12 +3,12 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import { wrap } from '../help/help.js';
 import type { ReportedPool } from '../pools/pool.js';
+import { shortSentence } from './advice.js';
 import { outsideCommands } from './advised-commands.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
 import { needLines, reasonOf, stateOf, targetPhrases, waitLines } from './pool-report.js';
-import { shorten } from './sanitize.js';
 import { stagingOfPool } from './staging.js';
 import { spansNamespaces } from './status-tables.js';
 import { grouped } from './summarize.js';
@@ -57,7 +57,7 @@ function groupLines(group: readonly [NodeReport, ...NodeReport[]], width: number
   const names = group.map(displayName);
   const heading = (count: number): string => `${reasonOf(first)}: ${listed(names, count)}`;
   const example = group.every(({ detail }) => detail === first.detail) ? '' : `${displayName(first)}: `;
-  const [one = '', two, ...rest] = wrap(example + shorten(first.detail), width - 2, outsideCommands);
+  const [one = '', two, ...rest] = wrap(example + shortSentence(first.detail, first.blocker), width - 2, outsideCommands);
   return [
     heading([8, 5, 3, 2].find((count) => heading(count).length <= width) ?? 1),
     `  ${one}`,

@@ -1,6 +1,7 @@
 import { listed } from '@gardener-inplace/api/helpers';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
+import { shortSentence } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, table } from './block.js';
 import { needLines, reasonOf, stateOf, waitLines } from './pool-report.js';
@@ -47,7 +48,7 @@ export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): r
     ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5),
   ]);
   const { references, footnotes } = longDetails(isWide ? [] : pools);
-  const detailCell = (node: NodeReport): string => references.get(node) ?? shorten(node.detail);
+  const detailCell = (node: NodeReport): string => references.get(node) ?? shortSentence(node.detail, node.blocker);
   const nodeTable = table(
     [...titles, 'NAME', 'POOL', ...columns, 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
     pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, columns), detailCell(node)])),
@@ -71,7 +72,7 @@ function longDetails(pools: readonly ReportedPool[]) {
     const above = needLines(pool, pool.report.nodes);
     const long = pool.report.nodes.filter(({ detail }) => detail.length > longestCell);
     for (const same of grouped(long, ({ detail }) => detail)) {
-      const sentence = shorten(same[0].detail);
+      const sentence = shortSentence(same[0].detail, same[0].blocker);
       const isAbove = above.some((line) => line.endsWith(sentence));
       const names = same.map(({ node, missingNode = node }) => missingNode);
       if (!isAbove) footnotes.push(`(${footnotes.length + 1}) ${listed(names)}: ${sentence}`);

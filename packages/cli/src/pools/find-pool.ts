@@ -138,6 +138,9 @@ export function withoutNamesakes(loaded: LoadedPools, wanted: Name | undefined):
   return { ...loaded, pools: loaded.pools.filter((pool) => pool.name !== wanted.name || hasName(pool, wanted)) };
 }
 
+/** For the same commands: whether a kind before the name rules out a pool. */
+export const meansNode = ({ names }: Call): boolean => names?.[0]?.kind === 'node';
+
 /** Help for a name that was not found. */
 export function knownPools(pools: readonly { readonly name: string }[]): string {
   const names = pools.map(({ name }) => name);

@@ -1,6 +1,6 @@
 // `plan`, `pause` and `explain` print the names of Machines, MachineSets and MachineDeployments. Commands work on nodes and pools.
-import { marks } from '@gardener-inplace/api';
-import { nameOf } from '@gardener-inplace/api/helpers';
+import { type MachineDeployment, marks, type ObjectMeta } from '@gardener-inplace/api';
+import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Call, Name } from '../command-line/command.js';
 import { readPoolObjects } from '../files/read-pool-objects.js';
@@ -23,19 +23,36 @@ export async function lookUpMachines(
 }
 
 function plainName(typed: Name, { deployments, machineSets, machines }: MachineObjects): Name {
-  const { kind, name } = typed;
-  const isNamed = (object: Parameters<typeof nameOf>[0]): boolean => nameOf(object) === name;
+  const { kind } = typed;
   if (kind === 'machine') {
-    const node = machines.find(isNamed)?.metadata?.labels?.[marks.machineNode];
+    const node = onlyNamed(machines, typed)?.metadata?.labels?.[marks.machineNode];
     if (node) return { kind: 'node', name: node };
     throw notFound('NODE_UNKNOWN', typed, 'no Machine with a node has this name');
   }
   if (kind !== 'machineset' && kind !== 'machinedeployment') return typed;
-  const owner = kind === 'machineset' ? machineSets.find(isNamed)?.metadata?.ownerReferences?.[0]?.name : name;
-  const deployment = deployments.find((each) => nameOf(each) === owner);
-  if (deployment !== undefined) return { kind: 'machinedeployment', name: poolNameOf(deployment) };
-  throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
+  const deployment = kind === 'machineset' ? ownerOf(onlyNamed(machineSets, typed), deployments) : onlyNamed(deployments, typed);
+  if (deployment === undefined) throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
+  return { kind: 'machinedeployment', name: poolNameOf(deployment), namespace: namespaceOf(deployment) };
 }
+
+type Stored = { readonly metadata?: ObjectMeta };
+
+const namespaceOf = ({ metadata }: Stored): string => metadata?.namespace ?? '';
+
+/** With `-A` or in files, several namespaces may have an object of this name. */
+function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name): T | undefined {
+  const found = objects.filter((object) => nameOf(object) === name);
+  const namespaces = [...new Set(found.map(namespaceOf))];
+  if (namespaces.length <= 1) return found[0];
+  throw new Problem('USAGE', {
+    where: `${kind}/${name}`,
+    detail: `several namespaces have an object of this name: ${listed(namespaces)}`,
+    help: 'use -n instead of -A, or pass the files of one namespace',
+  });
+}
+
+const ownerOf = (set: Stored | undefined, deployments: readonly MachineDeployment[]): MachineDeployment | undefined =>
+  set && deployments.find((each) => namespaceOf(each) === namespaceOf(set) && nameOf(each) === set.metadata?.ownerReferences?.[0]?.name);
 
 const notFound = (code: string, { kind, name }: Name, detail: string): Problem =>
   new Problem(code, { where: `${kind}/${name}`, detail, help: 'check the name, the namespace (-n) and the context (--context)' });

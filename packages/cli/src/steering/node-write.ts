@@ -36,7 +36,8 @@ export async function writeNode(
       return true;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
-      member = indexMembers(call, narrowPools(await readVisiblePools(cluster, 'none'), first.pool.name))(member.name);
+      const { name, kind = 'pool', namespace } = first.pool;
+      member = indexMembers(call, narrowPools(await readVisiblePools(cluster, 'none'), { name, kind, namespace }))(member.name);
     }
   }
 }

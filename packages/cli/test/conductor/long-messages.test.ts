@@ -25,6 +25,13 @@ describe("an agent's failure message of 100 kB", () => {
     },
   );
 
+  it.each(['status', 'status -o wide', 'explain a', 'explain gpu', 'lint'])('leaves a long command of %s whole', async (line) => {
+    const { stdout, stderr } = await shoot.run(`${line} --kubeconfig ${'/'.repeat(300)}${shoot.kubeconfig}`);
+    const cut = (stdout + stderr).split('\n').filter((each) => each.includes('characters left out'));
+    expect(cut).not.toEqual([]);
+    for (const each of cut) expect(each).toContain('run kubectl inplace retry a ');
+  });
+
   it('is cut in the summary of a large pool', async () => {
     for (let index = 0; index < 100; index++) shoot.put(`node-${index}`, candidate);
     let text = '';
