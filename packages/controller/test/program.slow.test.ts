@@ -5,6 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { resources } from '@gardener-inplace/api';
+import { mergePatch } from '@gardener-inplace/api/helpers';
+import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { afterEach, beforeAll, beforeEach, expect, it } from '@jest/globals';
 
@@ -69,8 +71,8 @@ it('logs when it takes the lead, and when it gives it up', async () => {
 });
 
 it('logs to whom it has lost the lead', async () => {
-  const held = cluster.store.get(resources.leases, lease) as { readonly spec: object };
-  cluster.store.put(resources.leases, { ...held, spec: { ...held.spec, holderIdentity: 'another' } });
+  const taken = mergePatch(cluster.store.get(resources.leases, lease), { spec: { holderIdentity: 'another' } });
+  cluster.store.put(resources.leases, taken as KubeObject);
   await closed;
   expect(aboutLead().slice(2)).toMatchObject([{ level: 'error', msg: 'The lease was lost', leader: 'another' }]);
 });

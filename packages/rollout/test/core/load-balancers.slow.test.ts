@@ -9,7 +9,7 @@ import { Conducted } from '../stories/gardener-pools.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { Plain } from '../stories/plain-pools.js';
 import { healthyReplicas } from '../stories/starts.js';
-import { first, notReady, podOf, ready, type Rollout, second } from '../stories/world.js';
+import { first, podOf, ready, type Rollout, second } from '../stories/world.js';
 
 const label = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const labelled = (value: string | null) => ({ metadata: { labels: { [label]: value } } });
@@ -60,7 +60,9 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
   });
 
   it('is off by default', () => {
-    const pool = poolOf({ loadBalancerDelay: undefined });
+    const pool = poolOf();
+    const { loadBalancerDelay: _, ...policy } = pool.policy;
+    pool.policy = policy;
     pool.after(0);
     expect([pool.pods.length, traces(pool)]).toEqual([0, []]);
   });
@@ -86,7 +88,7 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
 
   it.each([
     ['there is no other node', [], []],
-    ['the other is not ready', [outsider(notReady)], []],
+    ['the other is not ready', [outsider({ status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } })], []],
     ['the other is cordoned', [outsider({ spec: { unschedulable: true } })], []],
     ['the other has the label', [outsider({ metadata: { name: 'other', labels: { [label]: '' } } })], []],
     ['the other is being removed', [outsider({ spec: { taints: [{ key: 'ToBeDeletedByClusterAutoscaler', effect: 'NoSchedule' }] } })], []],
@@ -165,7 +167,7 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
   });
 
   it('removes a label that another program left on a node in service', () => {
-    const pool = poolOf({ loadBalancerDelay: undefined }, 1);
+    const pool = poolOf({ loadBalancerDelay: '0s' }, 1);
     finish(pool);
     pool.change(first, labelled('gardener-inplace'));
     expect(lint(pool.node(first)).map(({ code }) => code)).toEqual(['EXCLUSION_LEFT_BEHIND']);
@@ -174,7 +176,7 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
   });
 
   it('adds the delay to the forecast of each node', () => {
-    expect([poolOf({ loadBalancerDelay: undefined }), poolOf()].map((pool) => pool.forecast().endsAt)).toEqual([
+    expect([poolOf({ loadBalancerDelay: '0s' }), poolOf()].map((pool) => pool.forecast().endsAt)).toEqual([
       '2026-11-30T12:20:00Z',
       '2026-11-30T12:26:00Z',
     ]);
@@ -239,7 +241,7 @@ describe('other ways back into the load balancers', () => {
 
   it('a person holds the node that a conductor drains', () => {
     const pool = conducted(1);
-    pool.change(first, holdPatch(pool.node(first), { reason: 'later' })).after(0);
+    pool.change(first, holdPatch({ reason: 'later' })).after(0);
     expect(excluded(pool)).toEqual([second]);
   });
 
