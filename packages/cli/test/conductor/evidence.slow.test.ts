@@ -23,7 +23,7 @@ const running = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True'
 describe('roll', () => {
   it('stops at a node that has lost its GPUs, and goes on once that is accepted', async () => {
     shoot.cluster.store.put(resources.nodes, withGpus(gpuNode('a', candidate), '8'));
-    await shoot.run('roll gpu --yes', interruptAt('waiting: a is worse than before its update'));
+    await shoot.run('roll gpu --yes', interruptAt('waiting: a is back from its update, and still starting'));
     expect(await shoot.run('roll gpu --yes', at('12:30'))).toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/a is worse .* nvidia.com\/gpu fell from 8 to 0; .*NODE_WORSE/),

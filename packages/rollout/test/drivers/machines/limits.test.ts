@@ -116,7 +116,7 @@ describe('budgets', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe(
-      'the limit of 1 is used up by node-01 (being updated); wait for a free slot, or raise the limit',
+      'the limit of 1 is used up by node-01 (being updated); no action needed',
     );
   });
 

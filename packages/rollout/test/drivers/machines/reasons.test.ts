@@ -20,9 +20,8 @@ describe('why a node waits', () => {
     expect(reasonsOf(pool, policy)['node-01']).toBe('SLOT: gets a slot next; no action needed');
     pool.settle();
     expect(reasonsOf(pool, policy)).toEqual({
-      'node-01': 'AGENT: waiting for the node agent; if this takes too long, check its log on the node',
-      'node-02':
-        'NO_FREE_SLOT: manualMaximumParallel is 1, and these nodes are being updated: node-01; wait for a free slot, or raise the limit',
+      'node-01': 'AGENT: waiting for the node agent; no action needed',
+      'node-02': 'NO_FREE_SLOT: manualMaximumParallel is 1, and these nodes are being updated: node-01; no action needed',
       'node-03': 'MANUAL: waiting to be selected; select it, or start a conductor',
     });
     pool.patchDeployment({ spec: { paused: true } });
@@ -34,7 +33,7 @@ describe('why a node waits', () => {
     pool.patchDeployment({ spec: { strategy: { inPlaceUpdate: { orchestrationType: 'Manual' } } } }, 'pool-z2');
     pool.settle();
     expect(reasonsOf(pool)).toEqual({
-      'node-01': 'AGENT: waiting for the node agent; if this takes too long, check its log on the node',
+      'node-01': 'AGENT: waiting for the node agent; no action needed',
       'node-02': 'MANUAL: waiting to be selected; select it, or start a conductor',
     });
   });

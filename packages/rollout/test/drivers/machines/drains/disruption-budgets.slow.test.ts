@@ -39,7 +39,7 @@ describe('a disruption budget that our own updates use up', () => {
     expect(pool.cordoned()).toEqual(['node-01']);
     expect(waitsFor(pool).slice(1)).toEqual(['BUDGET_IN_USE', 'BUDGET_IN_USE']);
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe(
-      'pod default/osd-node-02: its disruption budget default/osd has no room while these nodes are updated: node-01; wait for its other pods to be ready',
+      'pod default/osd-node-02: its disruption budget default/osd has no room while these nodes are updated: node-01; no action needed',
     );
   });
 
