@@ -69,7 +69,7 @@ export const recovering: CommandGroup = {
     {
       name: 'release',
       positionals: 'NODE…',
-      summary: 'end the hold on nodes, so that rollouts update them again',
+      summary: 'end the hold on nodes, or return failed nodes without a pool to service',
       about: [
         'With --failed, it instead returns a failed node to service after its InPlacePool was deleted or has stopped selecting it. While a pool selects the node, use retry.',
       ],
