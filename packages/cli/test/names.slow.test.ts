@@ -4,7 +4,8 @@ import { namespace, poolFixture } from './landscape/pools.js';
 import { failedNode, plainNode, plainPool, startPlainCluster } from './plain-pools/plain-cluster.js';
 import { runCommand } from './run-command.js';
 
-const [os, twin] = [plainPool('os'), plainPool('twin')];
+const os = plainPool('os');
+const twin = plainPool('twin');
 let landscape: Landscape;
 const run = (line: string) => landscape.inplace(...line.split(' '));
 

@@ -115,7 +115,8 @@ export class Reporter {
       forecast: this.forecastOf(plan, snapshot, now),
     };
     if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));
-    const [counts, wait] = [countsOf(plan), plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice)];
+    const counts = countsOf(plan);
+    const wait = plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice);
     if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress)].join('; '));
     if (this.isNew('wait', wait)) this.log(wait);
   }

@@ -16,7 +16,8 @@ import { runCommand, textInput } from '../run-command.js';
 import * as given from './situations.js';
 
 const { after, change, inPlace, leased, marked, putLease, putPod, recording, renewed, shoot, withCondition, withMachines } = given;
-const [auto, manual] = [withMachines('Auto'), withMachines('Manual')];
+const auto = withMachines('Auto');
+const manual = withMachines('Manual');
 
 const fails = (name: string) => change(name, given.failing);
 const labelled = (name: string) => change(name, (node) => marked(node, { [marks.pool]: 'gpu' }));

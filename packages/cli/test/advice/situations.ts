@@ -115,7 +115,8 @@ export const claimed = (node: Node, target: string): Node => ({
 /** The node has reported success, but a condition that its machine lists is true. */
 export const unhealthyAfterUpdate: Situation = () => {
   const { deployment, machines, nodes, oldSet } = poolFixture('gpu', 'Auto', 1);
-  const [target, ended] = [templateHashOf(deployment), '2026-11-30T11:59:30Z'];
+  const target = templateHashOf(deployment);
+  const ended = '2026-11-30T11:59:30Z';
   const attempt = JSON.stringify({ target, bootID: 'boot-1', started: '2026-11-30T11:59:10Z', ended });
   const updated = marked(claimed(nodes[0]!, target), { [marks.updateResult]: 'successful' }, { [marks.attempt]: attempt });
   const watching = machines.map((machine) => ({ ...machine, spec: { ...machine.spec, nodeConditions: 'DiskPressure' } }));
