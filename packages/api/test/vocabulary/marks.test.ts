@@ -16,5 +16,6 @@ it('§5.4 marks of ours carry our domain, in lower case with dashes; none claims
     'cluster-autoscaler.kubernetes.io/scale-down-disabled-by-mcm',
     'topology.kubernetes.io/zone',
     'node-role.kubernetes.io/control-plane',
+    'node.kubernetes.io/exclude-from-external-load-balancers',
   ]);
 });

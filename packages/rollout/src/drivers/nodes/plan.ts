@@ -124,8 +124,8 @@ function withClosedLeavers(rollout: RolloutContext, progress: RolloutProgress | 
 /** A failed node that has left the pool and is set aside keeps its marks, and a person uncordons it. */
 function rejoinings(rollout: UpdateContext): readonly Decision[] {
   const { setAside, cluster, nodes } = rollout;
-  const left = setAside.size === 0 ? [] : cluster.nodes.filter((node) => setAside.has(nameOf(node)) && isExclusionLeftOver(node));
-  return decideEach(left, (node) => {
+  const excluded = setAside.size === 0 ? [] : cluster.nodes.filter((node) => setAside.has(nameOf(node)) && isExclusionLeftOver(node));
+  return decideEach(excluded, (node) => {
     if (nodes.some(({ name }) => name === nameOf(node))) return undefined;
     const writes = markNode(rollout, { node, marks: readMarks(node) }, ['rejoin load balancers']);
     return decide('configure', `Node/${nameOf(node)}`, 'the node is back in service', writes);
