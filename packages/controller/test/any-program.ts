@@ -200,6 +200,7 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
     const body = { spec: deploymentOf('v2', policy.maxUnavailable ?? 1).spec };
     await agent.patch(resources.machineDeployments, { namespace, name: 'pool' }, { type: 'merge', body });
     pool.events.length = 0;
+    pool.lines.length = 0;
   }
   return pool;
 }

@@ -11,7 +11,7 @@ import { Unavailable } from '../../checks/check.js';
 import { run } from '../real-node/parts/run.js';
 
 /** With its annotations as they are sent. */
-export interface Alert {
+interface Alert {
   readonly state: 'pending' | 'firing';
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
