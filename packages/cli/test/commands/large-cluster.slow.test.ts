@@ -42,10 +42,12 @@ describe('§10.6 a cluster with more objects than a page has', () => {
 
   it('is read in pages of 500, to the end', async () => {
     const lists = countLists();
+    const ofPools = { inplacepools: 1, leases: 1, machinedeployments: 1, machinesets: 1, machines: 1 };
     const { stdout } = await landscape.inplace('lint', '-o', 'name');
-    expect([stdout.trimEnd().split('\n').length, lists]).toEqual([1001, { nodes: 3 }]);
+    expect([stdout.trimEnd().split('\n').length, lists]).toEqual([1001, { ...ofPools, nodes: 3 }]);
+    const ofPlan = countLists();
     await landscape.inplace('plan');
-    expect(lists).toEqual({ ...one, nodes: 3 + 3, pods: 3 });
+    expect(ofPlan).toEqual({ ...one, nodes: 3, pods: 3 });
   });
 
   it('is watched after lists in pages of 500', async () => {

@@ -86,6 +86,7 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
   const { items } = JSON.parse((await manifests('--image inplace:1 -n tools --pools gpu')).stdout) as Printed;
   const expressions = items.flatMap(({ spec }) => spec?.validations ?? []).map(({ expression }) => expression);
   const allowed = expressions.flatMap((expression) => JSON.parse(/key in (\[.*?\])/.exec(expression)?.[1] ?? '[]') as string[]);
-  // No drain is given up here, and the fields of `spec` are no marks.
-  expect([code, new Set([...written, marks.drainRefused, 'taints', 'unschedulable'])]).toEqual([0, new Set(allowed)]);
+  // No drain is given up or delayed here, and the fields of `spec` are no marks.
+  const unused = [marks.drainRefused, marks.drainNotBefore, marks.excludeFromLoadBalancers];
+  expect([code, new Set([...written, ...unused, 'taints', 'unschedulable'])]).toEqual([0, new Set(allowed)]);
 });
