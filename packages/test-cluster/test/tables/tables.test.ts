@@ -27,7 +27,9 @@ async function cellsOf(resource: ResourceType, object: { readonly metadata?: obj
 const condition = (type: string, status = 'True') => ({ conditions: [{ type, status }] });
 
 describe('an age', () => {
-  const [minute, hour, day] = [60, 3600, 86_400];
+  const minute = 60;
+  const hour = 3600;
+  const day = 86_400;
   it.each([
     [-2, '<invalid>'],
     [-1, '0s'],

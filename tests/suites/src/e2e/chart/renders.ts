@@ -188,7 +188,8 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
   };
   const shipped = rulesIn(parse(await readFile(inRepository('examples/alerts.yaml'), 'utf8')) as Groups);
   const ofPools = shipped.filter(({ alert }) => !alert.startsWith('InPlaceConductor'));
-  const [alertLabels, runbookUrl] = [{ team: 'a', severity: 'critical' }, 'https://git.example/monitor.md'];
+  const alertLabels = { team: 'a', severity: 'critical' };
+  const runbookUrl = 'https://git.example/monitor.md';
   const adapted = ofPools.map((rule) => ({
     ...rule,
     labels: alertLabels,
