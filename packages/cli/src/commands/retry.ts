@@ -1,10 +1,13 @@
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
+import { helpOf } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
-import { indexMembers } from '../pools/find-pool.js';
+import { indexMembers, type LoadedPools, membersOf } from '../pools/find-pool.js';
+import { adviceFor } from '../pools/pool-advice.js';
 import { tellUnknowns } from '../pools/pool-objects.js';
 import type { PoolMember } from '../pools/pool.js';
+import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -19,6 +22,7 @@ export async function execute(call: Call): Promise<void> {
   const names = nodeNames(call);
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
+    refuseLeavers(call, loaded, names);
     const members = names.map(indexMembers(call, loaded));
     const late = timedOutNodes(members, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
@@ -35,6 +39,23 @@ export async function execute(call: Call): Promise<void> {
       writeLine(call.stdout, `node/${member.name} retried${dryRunSuffix(dryRun)}`);
     }
   });
+}
+
+/** Alerts and conditions advise a retry of every failed node, also of one that is gone or was relabelled. Its pool knows what helps. */
+function refuseLeavers(call: Call, loaded: LoadedPools, names: readonly string[]): void {
+  const members = new Set(membersOf(loaded).map(({ name }) => name));
+  const node = names.find((name) => !members.has(name));
+  if (node === undefined) return;
+  for (const pool of loaded.pools) {
+    const advice = adviceFor(call, loaded, pool, () => pool.report({}, nowOf(call)).report);
+    const action = advice.failures().find((each) => each.node === node);
+    if (action === undefined || advice.isMember(node)) continue;
+    throw new Problem('NODE_UNKNOWN', {
+      where: `node/${node}`,
+      detail: `the node has failed in pool ${pool.name}, but is no longer one of its nodes`,
+      help: helpOf({ code: 'FAILED', help: `run ${advice.commands.explain(node)}`, action }, advice),
+    });
+  }
 }
 
 const timedOutNodes = (members: readonly PoolMember[], now: string): readonly string[] =>

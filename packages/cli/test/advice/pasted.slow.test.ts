@@ -110,8 +110,10 @@ const cases: Readonly<Record<keyof Commands, readonly Case[]>> = {
   ],
   setAside: [
     [after(inPlace(), recording(given.lostNode)), 'status', 'set-aside os-9 --because gone --pool os', 'give-up'],
+    [after(inPlace(), recording(given.lostNode)), 'retry os-9 --yes', 'set-aside os-9 --because gone --pool os'],
     [after(inPlace({}, 1), unreachable), 'explain os-3', 'set-aside os-1 --because gone', 'give-up'],
     [after(inPlace({}, 1), relabelled), 'explain os-1', 'set-aside os-1 --because repair --pool os'],
+    [after(inPlace({}, 1), relabelled), 'retry os-1 --yes', 'set-aside os-1 --because repair --pool os'],
     [after(shoot(), fails('gpu-1')), 'roll gpu --yes', 'set-aside gpu-1 --because repair'],
     [withWorkload, 'explain os', accept, 'accept'],
     [withWorkload, 'set-aside shop --because accepted', accept],
