@@ -33,6 +33,20 @@ const failed = ({ metadata, ...node }: Node): Node => ({
   },
 });
 
+const draining =
+  (ready: 'True' | 'Unknown') =>
+  ({ metadata, ...node }: Node): Node => ({
+    ...node,
+    metadata: { ...metadata, labels: { ...metadata?.labels, [`${prefix}/selected-for-update`]: 'true' } },
+    status: {
+      ...node.status,
+      conditions: [
+        { type: 'InPlaceUpdate', status: 'True', reason: 'SelectedForUpdate' },
+        { type: 'Ready', status: ready },
+      ],
+    },
+  });
+
 describe('where machine-controller-manager leads', () => {
   beforeEach(() => void lease('machine-controller-manager', '2026-11-30T11:59:58Z'));
 
@@ -43,6 +57,15 @@ describe('where machine-controller-manager leads', () => {
     expect(stdout).toContain('  led by machine-controller-manager\n');
     expect(stdout).toContain('machine-controller-manager selects no more nodes while these are away: workers-1 (failed)');
     expect(stdout).not.toContain('next steps');
+  });
+
+  it.each([
+    ['is being drained', 'QUEUED', draining('True')],
+    ['went down during its drain', 'NO_FREE_SLOT', draining('Unknown')],
+    ['has failed', 'NO_FREE_SLOT', failed],
+  ])('status shows a node behind one that %s as %s', async (_, reason, change) => {
+    landscape.changeNode('workers-1', change);
+    expect((await landscape.inplace('status')).stdout).toMatch(new RegExp(`workers-2 .* ${reason}`));
   });
 
   it('plan shows no decisions that nobody carries out', async () => {

@@ -67,14 +67,20 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
   const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
   return limitUsedUp(
     limit.maxUnavailable + limit.surge,
-    holders.map(({ name, phase, isReady: isUp, marks: found }) => ({
-      name,
-      isDown: !isUp && (phase === 'Draining' || (phase === 'Succeeded' && !isJustBack({ marks: found }, Date.parse(rollout.now)))),
-      needsRetry: phase === 'Failed',
-      detail: phase === 'Idle' ? 'its slot is freed next' : undefined,
+    holders.map((each) => ({
+      name: each.name,
+      isDown: isDownOutsideUpdate(each, rollout.now),
+      needsRetry: each.phase === 'Failed',
+      detail: each.phase === 'Idle' ? 'its slot is freed next' : undefined,
     })),
     unavailable(),
   );
+}
+
+/** For a node with a slot: whether it is not Ready before its update, or still not after it. */
+export function isDownOutsideUpdate(each: RolloutNode, now: string): boolean {
+  if (each.isReady) return false;
+  return each.phase === 'Draining' || (each.phase === 'Succeeded' && !isJustBack(each, Date.parse(now)));
 }
 
 interface SlotHolder {

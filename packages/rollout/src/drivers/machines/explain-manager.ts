@@ -1,9 +1,11 @@
 import { marks } from '@gardener-inplace/api';
+import { holdsSlot } from '@gardener-inplace/node-state';
 import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import type { SelectionStop } from '../../core/gates/gates.js';
+import { isDownOutsideUpdate } from '../../core/gates/limit.js';
 import { budgetReason, doneReason, untilDrained, updateReasonIn } from '../../core/status/reasons.js';
 import type { StepContext } from './context.js';
 import { atLeastOne, limitsOf } from './fenceposts.js';
@@ -69,7 +71,7 @@ export function managerReason(member: Member, context: StepContext): Blocker {
       if (!isAuto) return reasons.manual;
       return numberManagerSelects(member.deployment) > 0
         ? blocked('SLOT', 'machine-controller-manager may select it next')
-        : blocked('NO_FREE_SLOT', whoIsInTheWay(member.deployment));
+        : whoIsInTheWay(member.deployment, context);
     case 'Selected':
       return blocked('SLOT', 'the machine controller drains it next');
     case 'Draining':
@@ -83,10 +85,17 @@ export function managerReason(member: Member, context: StepContext): Blocker {
   }
 }
 
-function whoIsInTheWay({ members }: DeploymentView): string {
+function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext): Blocker {
   const away = members.filter((member) => isSelected(member) || !isRunning(member));
+  if (away.length === 0) return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
   const named = away.map((member) => `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`);
-  return away.length === 0
-    ? 'machine-controller-manager selects no more nodes now'
-    : `machine-controller-manager selects no more nodes while these are away: ${named.slice(0, 5).join(', ')}`;
+  const cause = `machine-controller-manager selects no more nodes while these are away: ${named.slice(0, 5).join(', ')}`;
+  const isOrdinary = object.spec.paused !== true && away.every((member) => isOnItsWay(member, context));
+  return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
+}
+
+function isOnItsWay(member: Member, context: StepContext): boolean {
+  const each = context.nodeOf(member);
+  if (each === undefined || each.phase === 'Failed') return false;
+  return holdsSlot(each.phase) ? !isDownOutsideUpdate(each, context.now) : each.phase === 'Selected' && each.isReady;
 }
