@@ -10,6 +10,10 @@ import { first, gpus, notReady, podOf, ready, type Rollout, second } from '../st
 const shownFor = (pool: Rollout): readonly string[] => pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
 const reasonOf = (pool: InPlace): string | undefined => findCondition({ status: pool.plan().status }, 'Complete')?.reason;
 
+const readyCondition = (pool: Rollout, status: string, reason: string) => ({
+  status: { conditions: [{ type: 'Ready', status, reason, lastTransitionTime: pool.time() }] },
+});
+
 /** The first node is back, and its device plugin has not registered yet. */
 function justBack<P extends Rollout>(pool: P): P {
   pool.update(first, gpus(null));
@@ -33,6 +37,27 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     pool.after(0);
     pool.fail(first).after(0);
     expect(shownFor(pool)).toEqual(['FAILED', expect.not.stringMatching('QUEUED')]);
+  });
+
+  it('takes a silent kubelet for a reboot until the update is overdue', () => {
+    const pool = kinds[kind]({}, 2);
+    pool.after(0);
+    pool.change(first, readyCondition(pool, 'Unknown', 'NodeStatusUnknown')).after(1);
+    expect(shownFor(pool)).toEqual(['UPDATING', 'QUEUED']);
+    expect(pool.said()).toContain('node-01 has been offline since 2026-11-30T12:00:00Z, as during a reboot');
+    expect(pool.said()).not.toContain('Unknown');
+    pool.after(300);
+    expect(pool.said()).toContain('condition Ready of node-01 has been Unknown');
+    expect(pool.said()).not.toContain('as during a reboot');
+  });
+
+  it('quotes a kubelet that complains during its update, and a waiting node that is offline', () => {
+    const pool = kinds[kind]({}, 2);
+    pool.after(0);
+    pool.change(first, readyCondition(pool, 'False', 'KubeletNotReady'));
+    pool.change(second, readyCondition(pool, 'Unknown', 'NodeStatusUnknown')).after(1);
+    expect(pool.said()).toContain('(KubeletNotReady)');
+    expect(pool.said()).toContain('condition Ready of node-02 has been Unknown');
   });
 
   if (!kind.endsWith('conductor'))

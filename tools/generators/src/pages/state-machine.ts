@@ -107,8 +107,9 @@ const renderReasons = (): string =>
     'a pool signals that it [needs a person](concepts.md#when-a-pool-needs-a-person). A node that counts as failed raises',
     'that signal at once, whatever its code.',
     '',
-    'While a wait is an ordinary part of a rollout, people see `ASKING`, `QUEUED`, `UPDATING` or `STARTING` instead. That',
-    "is the blocker's `shownAs`. JSON output has both fields.",
+    'While a wait is an ordinary part of a rollout, people see `ASKING`, `QUEUED`, `DRAIN`, `UPDATING` or `STARTING`',
+    "instead. That is the blocker's `shownAs`. JSON output has both fields. For example, a disruption budget that is used",
+    'up during a drain shows as `DRAIN` for five minutes, and then as `BUDGET_USED_UP`.',
     ...Object.entries(sections).flatMap(([section, [heading, ...note]]) => [
       '',
       `## ${heading}`,

@@ -64,22 +64,25 @@ export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: C
     return states.get(budget)!;
   }
 
-  const about: Evidence['about'] = ({ node, problemConditions }) => [
-    ...badConditions(node, problemConditions),
+  const about = ({ node, problemConditions }: Omit<Subject, 'pods'>, isUpdating = false): readonly string[] => [
+    ...badConditions(node, problemConditions, isUpdating),
     ...renaming(twinOf(node)),
     ...cordon(node),
   ];
   return {
     about,
     explained: (blocker, subject) =>
-      withFacts(blocker, [...(aboutBudgets.has(blocker.code) ? aboutBudget(subject) : []), ...about(subject)]),
+      withFacts(blocker, [
+        ...(aboutBudgets.has(blocker.code) ? aboutBudget(subject) : []),
+        ...about(subject, blocker.shownAs === 'UPDATING'),
+      ]),
   };
 }
 
 /** Text that a node or a controller wrote, of any length. */
 export const quoted = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}...` : text).replace(/\s+/g, ' ').trim();
 
-function badConditions(node: Node, stated: string | undefined): readonly string[] {
+function badConditions(node: Node, stated: string | undefined, isUpdating: boolean): readonly string[] {
   const problems = problemConditionsOf(stated);
   const isBad = ({ type, status, reason, lastTransitionTime }: Condition): boolean =>
     // Without a reason or a time, `Ready` says no more than the blocker does.
@@ -91,6 +94,8 @@ function badConditions(node: Node, stated: string | undefined): readonly string[
     .filter(({ type, status }) => !isSilent || type === 'Ready' || status !== 'Unknown')
     .slice(0, 3)
     .map(({ type, status, reason, message, lastTransitionTime: since }) => {
+      const mayBeRebooting = isUpdating && isSilent && type === 'Ready';
+      if (mayBeRebooting && since) return `${nameOf(node)} has been offline since ${quoted(since)}, as during a reboot`;
       const why = quoted([reason, message].filter(Boolean).join(': '));
       const state = since ? `has been ${status} since ${since}` : `is ${status}`;
       return `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}${why && ` (${why})`}`;

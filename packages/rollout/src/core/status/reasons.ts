@@ -17,6 +17,7 @@ import { isJustBack } from '../observe/verdicts.js';
 import { awaitedTrial } from '../steps/call-off.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
+import { allAwaitTheirTurn, inTurn } from './budget-turns.js';
 
 // What a node waits for at the steps that look the same under every orchestrator.
 
@@ -98,15 +99,17 @@ function loadBalancerReason({ policy }: RolloutContext, until: string | undefine
   return blocked('LEAVING_LOAD_BALANCERS', `leaving its load balancers until ${timeText(until, policy.timeZone)}`, { until });
 }
 
-function podsReason(rollout: RolloutContext, each: RolloutNode, { plan, stuck, refusal }: Drain): Blocker {
+function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): Blocker {
+  const { plan, stuck, refusal } = drain;
   const force = rollout.policy.onDrainTimeout === 'force' ? '; without progress, the pod is deleted after the timeout' : '';
   const end = plan.asksUntil === undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
   const refused = plan.force === undefined ? refusal : undefined;
   const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
-  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, stuck[0]!, refused)}${end}`, blocker);
+  const ordinary = allAwaitTheirTurn(rollout, each, drain) ? inTurn : undefined;
+  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, stuck[0]!, refused)}${end}`, ordinary ?? blocker);
   if (refused !== undefined) {
     const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
-    return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`);
+    return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);
   }
   if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
   const deleted = plan.end.length + plan.remove.length;

@@ -1,5 +1,6 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
+import { evictionBlocker } from '../../drain/budgets.js';
 import { drainFacts, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
@@ -13,6 +14,7 @@ import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
 import { isJustBack } from '../../core/observe/verdicts.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
+import { awaitsItsTurn, inTurn } from '../../core/status/budget-turns.js';
 import { deadlineOf, drainReason, notReadyReason, updateReason, waitReason } from '../../core/status/reasons.js';
 import { judgePool } from '../../core/status/status.js';
 import { type Line, lineOf, lostLines, unwritableNodes } from '../../core/status/wait.js';
@@ -136,12 +138,15 @@ function drainingReason({ pods, marks: found }: PoolNode, { facts, now }: Reason
   if (found.reason === 'DrainSuccessful') return reasons.drained;
   const since = found.claim?.since ?? found.reasonSince;
   const until = deadlineOf(since, facts().drainTimeoutMilliseconds ?? NaN, now);
-  return { ...leavingReason(podsToDrain(pods, since), facts()), ...(until !== undefined && { until }) };
+  return { ...leavingReason(podsToDrain(pods, since), facts(), since, now), ...(until !== undefined && { until }) };
 }
 
-function leavingReason(leaving: readonly Pod[], facts: DrainFacts): Blocker {
+function leavingReason(leaving: readonly Pod[], facts: DrainFacts, since: string | undefined, now: string): Blocker {
   const risks = risksOf(leaving, facts);
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks.find(({ effect }) => effect === 'delays');
+  const isOrdinary = (pod: Pod): boolean =>
+    evictionBlocker(pod, facts.budgetsOf(pod)) === undefined || awaitsItsTurn(pod, facts.budgetsOf(pod), since, now);
+  if (risk?.kind === 'BUDGET_USED_UP' && leaving.every(isOrdinary)) return blockerOf({ ...riskReason(risk), ...inTurn });
   if (risk !== undefined) return riskReason(risk);
   const [first] = leaving;
   if (first === undefined) return blocked('DRAIN', 'being drained');
