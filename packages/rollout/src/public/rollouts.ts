@@ -1,7 +1,6 @@
 // Exported functions that serve several planners. They check the caller's objects, which the planners do not repeat.
 import { type Node, type ObjectMeta, requireOptions, requireTimestamp, resources, type Result } from '@gardener-inplace/api';
-import { selectsNode } from '@gardener-inplace/api/helpers';
-import { poolNamedIn, readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { poolRecordOf } from '../drivers/machines/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
 import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
@@ -11,6 +10,7 @@ import { readConductorRecord } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { leaseWrite } from '../drivers/conductor/writes.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
+import { isNodeOf } from '../drivers/nodes/sharing.js';
 import type { InPlacePoolSnapshot, NodesSnapshot } from '../drivers/nodes/types.js';
 import { poolNodeOf } from '../node/pool-node.js';
 import { isReady, nameOf } from '../objects/helpers.js';
@@ -96,9 +96,9 @@ function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnap
 
 /** A node that two pools select keeps both from completing, so either may set it aside. */
 function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
-  const nodes = all
-    .map(readableNode)
-    .filter((node) => selectsNode(pool, node) || poolNamedIn(poolNodeOf(node).marks.claim?.target) === nameOf(pool));
+  const record = parseNodesRecord(pool.status?.record ?? '');
+  const progress = record?.progress ?? record?.memory;
+  const nodes = all.map(readableNode).filter((node) => isNodeOf(pool, progress, node));
   const { uid, resourceVersion } = pool.metadata ?? {};
   const write: Place['write'] = (annotations) => ({
     store: 'target',
@@ -106,8 +106,7 @@ function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
     object: { name: nameOf(pool) },
     ...annotating({ uid, resourceVersion }, annotations),
   });
-  const { progress, memory } = parseNodesRecord(pool.status?.record ?? '') ?? {};
-  return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress: progress ?? memory, write };
+  return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress, write };
 }
 
 function placeOfLeasedPool({ nodes: given, record }: LeasedPool, lease: ConductorSnapshot['lease']): Place {

@@ -10,7 +10,10 @@ export const setAsideKinds = { gone: 'gone for good', repair: 'waiting for repai
 
 /** A person's decision that rollouts go on without a node, or in spite of a workload that has failed on updated nodes. */
 export interface SetAside {
-  /** `gone` ends when another node of that name registers, and `accepted` with the node's next update. `repair` lasts until it is undone. */
+  /**
+   * `gone` ends when another node of that name joins the pool, and `accepted` with the node's next update. `repair` lasts until it is
+   * undone.
+   */
   readonly as: keyof typeof setAsideKinds;
   /** Shown with the node, up to 200 characters. */
   readonly reason?: string | undefined;
@@ -53,18 +56,24 @@ export const knownUid = (name: string, node: Node | undefined, progress: Partial
 /** A workload is named as `namespace/name`, and no node's name has a slash. */
 export const isWorkloadName = (name: string): boolean => name.includes('/');
 
-/** The decisions on these objects that still apply. */
+/**
+ * The decisions on these objects that still apply.
+ *
+ * @param isOfPool for `nodes` that are those of the whole cluster. A namesake outside the pool does not replace a node that is gone.
+ */
 export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
   nodes: readonly Node[],
   progress: Partial<RolloutProgress> | undefined,
+  isOfPool: (node: Node) => boolean = () => true,
 ): ReadonlyMap<string, StoredSetAside> {
   const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
     if (isWorkloadName(name))
       return as === 'accepted' && progress?.failedWorkloads?.some((each) => each.name === name && each.seenAt === updatedAt) === true;
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
-    if (as === 'gone') return (knownUid(name, node, progress) ?? uid) === uid;
+    const member = node !== undefined && isOfPool(node) ? node : undefined;
+    if (as === 'gone') return (knownUid(name, member, progress) ?? uid) === uid;
     if (node === undefined || node.metadata?.uid !== uid) return false;
     const found = poolNodeOf(node);
     return found.phase === 'Idle' && found.updatedAt === updatedAt;

@@ -96,7 +96,8 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const names = new Set(given.map(nameOf));
   const outside = readNodeObjects('planNodes', { nodes: snapshot.otherNodes ?? [] }).nodes.filter((node) => !names.has(nameOf(node)));
   const record = snapshot.record === undefined ? undefined : parseNodesRecord(snapshot.record);
-  const decided = setAsideNodes([{ annotations: snapshot.steering ?? {} }], [...given, ...outside], record?.progress);
+  const isOfPool = (node: Node): boolean => names.has(nameOf(node)) || hasOurClaim(record, node);
+  const decided = setAsideNodes([{ annotations: snapshot.steering ?? {} }], [...given, ...outside], record?.progress, isOfPool);
   const setAside = new Map([...decided, ...Object.entries(snapshot.setAside ?? {})]);
   const stateOf = (node: Node) => ({ node, target, ...(overlay?.stateOf ?? decodeNode)(node) });
   const claimed = outside.filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node)).map(stateOf);

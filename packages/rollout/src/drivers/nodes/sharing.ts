@@ -4,21 +4,32 @@ import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
-import { decodeNode, poolNamedIn, stagingOf } from '@gardener-inplace/node-state/internal';
+import { decodeNode, poolNamedIn, readMarks, stagingOf } from '@gardener-inplace/node-state/internal';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { findCondition, isReady, lazy, listed, nameOf } from '../../objects/helpers.js';
+import { findCondition, isReady, lazy, listed, nameOf, own } from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitOfPolicy } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
+import type { RolloutProgress } from '../../core/record/progress.js';
 import { slotsOf } from '../../core/record/record.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
 import { type NodesRecord, parseNodesRecord } from './driver.js';
 
 export const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
 
-export const setAsideOf = (pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes =>
-  setAsideNodes([pool.metadata], nodes, recordOf(pool)?.progress ?? recordOf(pool)?.memory);
+/** Whether the pool selects the node, has claimed it, or still judges what its update did to it. */
+export function isNodeOf(pool: InPlacePool, progress: Partial<RolloutProgress> | undefined, node: Node): boolean {
+  if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool)) return true;
+  const isTracked = progress?.tracked?.some(({ name, uid }) => name === nameOf(node) && uid === node.metadata?.uid) === true;
+  return isTracked || own(progress?.ill, nameOf(node)) !== undefined;
+}
+
+export function setAsideOf(pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes {
+  const record = recordOf(pool);
+  const progress = record?.progress ?? record?.memory;
+  return setAsideNodes([pool.metadata], nodes, progress, (node) => isNodeOf(pool, progress, node));
+}
 
 /** What a pool has to do with a node, the strongest first. Only a `canary` is in service. */
 const uses = {
