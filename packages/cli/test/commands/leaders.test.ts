@@ -33,15 +33,15 @@ const failed = ({ metadata, ...node }: Node): Node => ({
   },
 });
 
-const draining =
-  (ready: 'True' | 'Unknown') =>
+const selected =
+  (reason: string, ready: 'True' | 'Unknown', since = '11:58') =>
   ({ metadata, ...node }: Node): Node => ({
     ...node,
     metadata: { ...metadata, labels: { ...metadata?.labels, [`${prefix}/selected-for-update`]: 'true' } },
     status: {
       ...node.status,
       conditions: [
-        { type: 'InPlaceUpdate', status: 'True', reason: 'SelectedForUpdate' },
+        { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime: `2026-11-30T${since}:00Z` },
         { type: 'Ready', status: ready },
       ],
     },
@@ -60,8 +60,11 @@ describe('where machine-controller-manager leads', () => {
   });
 
   it.each([
-    ['is being drained', 'QUEUED', draining('True')],
-    ['went down during its drain', 'NO_FREE_SLOT', draining('Unknown')],
+    ['is being drained', 'QUEUED', selected('SelectedForUpdate', 'True')],
+    ['is rebooting', 'QUEUED', selected('ReadyForUpdate', 'Unknown')],
+    ['has been draining for too long', 'NO_FREE_SLOT', selected('SelectedForUpdate', 'True', '01:00')],
+    ['has been updating for too long', 'NO_FREE_SLOT', selected('ReadyForUpdate', 'Unknown', '01:00')],
+    ['went down during its drain', 'NO_FREE_SLOT', selected('SelectedForUpdate', 'Unknown')],
     ['has failed', 'NO_FREE_SLOT', failed],
   ])('status shows a node behind one that %s as %s', async (_, reason, change) => {
     landscape.changeNode('workers-1', change);

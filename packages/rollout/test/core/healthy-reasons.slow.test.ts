@@ -10,8 +10,8 @@ import { first, gpus, notReady, podOf, ready, type Rollout, second } from '../st
 const shownFor = (pool: Rollout): readonly string[] => pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
 const reasonOf = (pool: InPlace): string | undefined => findCondition({ status: pool.plan().status }, 'Complete')?.reason;
 
-const readyCondition = (pool: Rollout, status: string, reason: string) => ({
-  status: { conditions: [{ type: 'Ready', status, reason, lastTransitionTime: pool.time() }] },
+const readyCondition = (pool: Rollout, status: string, reason: string, minute = 0) => ({
+  status: { conditions: [{ type: 'Ready', status, reason, lastTransitionTime: pool.time(minute) }] },
 });
 
 /** The first node is back, and its device plugin has not registered yet. */
@@ -49,6 +49,13 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     pool.after(300);
     expect(pool.said()).toContain('condition Ready of node-01 has been Unknown');
     expect(pool.said()).not.toContain('as during a reboot');
+  });
+
+  it('sees no reboot in a node that was offline before its update', () => {
+    const pool = kinds[kind]({}, 2);
+    pool.after(0);
+    pool.change(first, readyCondition(pool, 'Unknown', 'NodeStatusUnknown', -60)).after(1);
+    expect(pool.said()).toContain('condition Ready of node-01 has been Unknown');
   });
 
   it('quotes a kubelet that complains during its update, and a waiting node that is offline', () => {

@@ -1,10 +1,10 @@
 // Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This tells those from a drain that is stuck.
 // It changes only what people are shown.
-import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { isUnready, lastingRefusal } from '../../drain/budgets.js';
+import type { PodDisruptionBudget } from '@gardener-inplace/api';
+import { allowedBy, covers, isUnready, lastingRefusal } from '../../drain/budgets.js';
+import type { Eviction } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { findCondition, podName } from '../../objects/helpers.js';
-import { unplacedPod } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
@@ -13,26 +13,36 @@ import type { Drain } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 
 /** Replaces the advice of such a refusal. */
-export const inTurn = { shownAs: 'DRAIN', help: 'the pod leaves once the other pods of its budget are ready' } as const;
+export const inTurn = { shownAs: 'DRAIN', help: 'the pods of a budget leave in turn; if this lasts, check the others' } as const;
+
+type Facts = Pick<RolloutContext, 'now' | 'unplaced'>;
 
 /** Whether the pod's budget has closed or opened during this drain, and so recently that a replacement may still be starting. */
-export function awaitsItsTurn(pod: Pod, budgets: readonly PodDisruptionBudget[], drainStart: string | undefined, now: string): boolean {
+export function awaitsItsTurn(facts: Facts, { pod, budgets }: Pick<Eviction, 'pod' | 'budgets'>, drainStart: string | undefined): boolean {
   const [budget, another] = budgets;
   if (budget === undefined || another !== undefined) return false;
-  if (isUnready(pod) || lastingRefusal(budget) !== undefined) return false;
+  if (isUnready(pod) || !isSound(facts, budget)) return false;
   const changedAt = Date.parse(findCondition(budget, 'DisruptionAllowed')?.lastTransitionTime ?? '');
   const isDuringDrain = changedAt >= Date.parse(drainStart ?? '') - clocksDifferByMilliseconds;
-  return isDuringDrain && Math.abs(Date.parse(now) - changedAt) <= startupAllowance;
+  return isDuringDrain && Math.abs(Date.parse(facts.now) - changedAt) <= startupAllowance;
 }
 
-/** The same for every pod that a drain of ours cannot evict. */
-export function allAwaitTheirTurn(rollout: RolloutContext, each: RolloutNode, { stuck, refusal }: Drain): boolean {
+/** Whether evictions explain all that the budget lacks, and nothing is known to keep it from recovering. */
+function isSound({ unplaced }: Facts, budget: PodDisruptionBudget): boolean {
+  if (allowedBy(budget) === undefined || lastingRefusal(budget) !== undefined) return false;
+  const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
+  return currentHealthy >= desiredHealthy && !unplaced().some((pod) => covers(budget, pod));
+}
+
+/** Whether a drain of ours has moved recently, and every pod that it cannot evict awaits its turn. */
+export function allAwaitTheirTurn(rollout: RolloutContext, each: RolloutNode, { stuck, refusal, idleMilliseconds }: Drain): boolean {
+  if (idleMilliseconds > startupAllowance) return false;
   if (refusal !== undefined && isTelling(refusal)) return false;
+  const evictions = new Map(rollout.disruptions.on(each.name).map((eviction) => [podName(eviction.pod), eviction]));
   const refused = [...stuck.map(({ pod }) => podName(pod)), ...(refusal === undefined ? [] : [refusal.pod])];
   return refused.every((name) => {
-    const eviction = rollout.disruptions.on(each.name).find(({ pod }) => podName(pod) === name);
-    if (eviction === undefined) return false;
-    const lacksRoom = eviction.deadlock !== undefined || unplacedPod(rollout, eviction) !== undefined;
-    return !lacksRoom && awaitsItsTurn(eviction.pod, eviction.budgets, drainStartOf(each), rollout.now);
+    const eviction = evictions.get(name);
+    if (eviction === undefined || eviction.deadlock !== undefined) return false;
+    return awaitsItsTurn(rollout, eviction, drainStartOf(each));
   });
 }

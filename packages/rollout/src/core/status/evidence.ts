@@ -2,9 +2,10 @@ import { type Condition, isRecord, type Node, type Pod, type PodDisruptionBudget
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
 import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drain/budgets.js';
+import { readyMarkSince } from '../../node/other-programs.js';
 import { problemConditionsOf } from '../../node/taints.js';
 import { type Blocker, type BlockerCode, withFacts } from '../../objects/blocker.js';
-import { groupBy, isReady, isTerminating, lazy, listed, nameOf, podName } from '../../objects/helpers.js';
+import { findCondition, groupBy, isReady, isTerminating, lazy, listed, nameOf, podName } from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { inOrder } from '../../objects/read.js';
 import { isTrouble } from '../observe/baseline.js';
@@ -90,16 +91,21 @@ function badConditions(node: Node, stated: string | undefined, isUpdating: boole
   const bad = node.status?.conditions?.filter(isBad) ?? [];
   // When a kubelet stops reporting, all its conditions turn Unknown together.
   const isSilent = bad.some(({ type, status }) => type === 'Ready' && status === 'Unknown');
+  const mayBeRebooting = isUpdating && isSilent && wentDownAfterDrain(node);
   return bad
     .filter(({ type, status }) => !isSilent || type === 'Ready' || status !== 'Unknown')
     .slice(0, 3)
     .map(({ type, status, reason, message, lastTransitionTime: since }) => {
-      const mayBeRebooting = isUpdating && isSilent && type === 'Ready';
-      if (mayBeRebooting && since) return `${nameOf(node)} has been offline since ${quoted(since)}, as during a reboot`;
+      if (type === 'Ready' && mayBeRebooting) return `${nameOf(node)} has been offline since ${quoted(since ?? '')}, as during a reboot`;
       const why = quoted([reason, message].filter(Boolean).join(': '));
       const state = since ? `has been ${status} since ${since}` : `is ${status}`;
       return `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}${why && ` (${why})`}`;
     });
+}
+
+function wentDownAfterDrain(node: Node): boolean {
+  const downAt = Date.parse(findCondition(node, 'Ready')?.lastTransitionTime ?? '');
+  return downAt >= Date.parse(readyMarkSince(decodeNode(node).marks) ?? '');
 }
 
 /** Another Node object of the same machine. */

@@ -102,10 +102,11 @@ function loadBalancerReason({ policy }: RolloutContext, until: string | undefine
 function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): Blocker {
   const { plan, stuck, refusal } = drain;
   const force = rollout.policy.onDrainTimeout === 'force' ? '; without progress, the pod is deleted after the timeout' : '';
-  const end = plan.asksUntil === undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
+  const ordinary = allAwaitTheirTurn(rollout, each, drain) ? inTurn : undefined;
+  const end =
+    plan.asksUntil === undefined || ordinary !== undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
   const refused = plan.force === undefined ? refusal : undefined;
   const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
-  const ordinary = allAwaitTheirTurn(rollout, each, drain) ? inTurn : undefined;
   if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, stuck[0]!, refused)}${end}`, ordinary ?? blocker);
   if (refused !== undefined) {
     const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);

@@ -33,6 +33,8 @@ export interface Drain {
   readonly refusal: DrainNote['refusal'];
   /** Whether a running pod must not be deleted. */
   readonly isGuarded: boolean;
+  /** How long no pod has been evicted or has ended. */
+  readonly idleMilliseconds: number;
   /** When the node is given back or forced unless something moves, in milliseconds. */
   readonly deadline: number;
   /** The writes of the node's note that go before and after the evictions. */
@@ -57,6 +59,7 @@ export function drainOf(rollout: RolloutContext, each: RolloutNode): Drain | und
     stuck: [],
     refusal: undefined,
     isGuarded: true,
+    idleMilliseconds: 0,
     deadline: Infinity,
     before: loadBalancers.writes,
     after: [],
@@ -118,7 +121,16 @@ function drainOfPods(rollout: RolloutContext, each: RolloutNode, since: string):
   const isGuarded = !isUnlimited && remaining.some((pod) => !deletable.includes(pod) && !isTerminating(pod));
   const isOpenEnded = asking.isInGap && (endsByForce || policy.onDrainTimeout === 'force');
   const unlessWaiting = (end: number): number => (policy.onDrainTimeout === 'wait' ? Infinity : end);
-  const drain = { plan, stuck, refusal, isGuarded, deadline: unlessWaiting(isOpenEnded ? Infinity : deadline), before: [], after: [] };
+  const drain = {
+    plan,
+    stuck,
+    refusal,
+    isGuarded,
+    idleMilliseconds: idle,
+    deadline: unlessWaiting(isOpenEnded ? Infinity : deadline),
+    before: [],
+    after: [],
+  };
 
   // An update may have broken the kubelet. The agent can repair that, but only after a ready mark.
   if (isUnreachable(node) ? !(plan.isDrained && wasLostDuring(node, each.marks.attempt)) : !plan.isDrained && rollout.silenceOn(name))

@@ -1,6 +1,5 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { evictionBlocker } from '../../drain/budgets.js';
 import { drainFacts, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
@@ -24,6 +23,8 @@ import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js
 
 export interface ReasonContext {
   readonly facts: () => DrainFacts;
+  /** Pods that the scheduler cannot place. */
+  readonly unplaced: () => readonly Pod[];
   /** What the conductor's own drain of a node waits for. */
   readonly drainReasonOf: (node: string) => Blocker;
   /** Why the policy or the limit lets no node start. */
@@ -134,20 +135,24 @@ function candidateReason({ name, node }: PoolNode, { conducted, blocker, now }: 
 }
 
 /** Nodes do not show the pool's drain timeout, so the end is known only if the policy states one. */
-function drainingReason({ pods, marks: found }: PoolNode, { facts, now }: ReasonContext): Blocker {
+function drainingReason(member: PoolNode, context: ReasonContext): Blocker {
+  const found = member.marks;
   if (found.reason === 'DrainSuccessful') return reasons.drained;
   const since = found.claim?.since ?? found.reasonSince;
-  const until = deadlineOf(since, facts().drainTimeoutMilliseconds ?? NaN, now);
-  return { ...leavingReason(podsToDrain(pods, since), facts(), since, now), ...(until !== undefined && { until }) };
+  const until = deadlineOf(since, context.facts().drainTimeoutMilliseconds ?? NaN, context.now);
+  return { ...leavingReason(member, context, since), ...(until !== undefined && { until }) };
 }
 
-function leavingReason(leaving: readonly Pod[], facts: DrainFacts, since: string | undefined, now: string): Blocker {
-  const risks = risksOf(leaving, facts);
-  const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks.find(({ effect }) => effect === 'delays');
-  const isOrdinary = (pod: Pod): boolean =>
-    evictionBlocker(pod, facts.budgetsOf(pod)) === undefined || awaitsItsTurn(pod, facts.budgetsOf(pod), since, now);
-  if (risk?.kind === 'BUDGET_USED_UP' && leaving.every(isOrdinary)) return blockerOf({ ...riskReason(risk), ...inTurn });
-  if (risk !== undefined) return riskReason(risk);
+function leavingReason({ pods, isReady }: PoolNode, context: ReasonContext, since: string | undefined): Blocker {
+  const facts = context.facts();
+  const leaving = podsToDrain(pods, since);
+  const risks = risksOf(leaving, facts).filter(({ effect }) => effect !== 'disrupts');
+  function isOrdinary({ kind, pod: name }: DrainRisk): boolean {
+    const pod = kind === 'BUDGET_USED_UP' ? leaving.find((each) => podName(each) === name) : undefined;
+    return pod !== undefined && awaitsItsTurn(context, { pod, budgets: facts.budgetsOf(pod) }, since);
+  }
+  const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];
+  if (risk !== undefined) return isReady && risks.every(isOrdinary) ? blockerOf({ ...riskReason(risk), ...inTurn }) : riskReason(risk);
   const [first] = leaving;
   if (first === undefined) return blocked('DRAIN', 'being drained');
   const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';
@@ -165,6 +170,7 @@ export function reasonContext(
   const ill = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
   return {
     facts: lazy(() => drainFacts(cluster as NodePool['cluster'], { now, ...(isDrainTimeoutStated && { drainTimeoutMilliseconds }) })),
+    unplaced: rollout.unplaced,
     drainReasonOf: (node) =>
       drainReason(
         rollout,

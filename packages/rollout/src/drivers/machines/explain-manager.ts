@@ -1,5 +1,4 @@
 import { marks } from '@gardener-inplace/api';
-import { holdsSlot } from '@gardener-inplace/node-state';
 import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
@@ -94,8 +93,13 @@ function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext
   return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
 }
 
+/** No clock of ours runs for such a pool, so the node's own reason has to show that its update is going well. */
 function isOnItsWay(member: Member, context: StepContext): boolean {
   const each = context.nodeOf(member);
-  if (each === undefined || each.phase === 'Failed') return false;
-  return holdsSlot(each.phase) ? !isDownOutsideUpdate(each, context.now) : each.phase === 'Selected' && each.isReady;
+  if (each === undefined || each.phase === 'Candidate') return false;
+  if (isDownOutsideUpdate(each, context.now)) return false;
+  const { code, shownAs, until } = managerReason(member, context);
+  if (code === 'SLOT') return each.isReady;
+  if (code === 'MACHINE_CONTROLLER') return until !== undefined;
+  return code === 'MOVE' || shownAs === 'UPDATING';
 }

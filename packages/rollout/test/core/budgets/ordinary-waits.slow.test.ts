@@ -3,7 +3,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from '../../stories/kinds.js';
-import { first, type Rollout, unready } from '../../stories/world.js';
+import { first, notReady, type Rollout, unready } from '../../stories/world.js';
 import { budget, member } from './workloads.js';
 
 const noon = '2026-11-30T12:00:00Z';
@@ -33,12 +33,17 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     expect(reasonAfter(pool, 1)).toBe('BUDGET_USED_UP as DRAIN');
     expect(pool.report().poolStatus.nodes[0]?.reason).toBe('DRAIN');
     expect(pool.said()).toContain('db/store');
-    expect(pool.said()).not.toContain('get the other pods');
+    expect(pool.said()).not.toMatch(/get the other pods|given back/);
     expect(reasonAfter(pool, 5)).toBe('BUDGET_USED_UP');
     expect(pool.said()).toContain('get the other pods of the budget ready again');
   });
 
   const unreadyPod = mergePatch(member(1), { status: unready }) as Pod;
+  const unplacedPod: Pod = {
+    ...member(3),
+    spec: {},
+    status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] },
+  };
   const otherPod = member(2, first, { labels: { app: 'other' } });
   const otherBudget = mergePatch(budget({ name: 'other', most: 1, missing: 1 }), {
     spec: { selector: { matchLabels: { app: 'other' } } },
@@ -48,14 +53,25 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     ['was used up before the drain', [budget({ most: 1, missing: 1, closed: '2026-11-30T11:59:00Z' })], [member(1)]],
     ['does not say when it was used up', [budget({ most: 1, missing: 1 })], [member(1)]],
     ['was used up in the future', [budget({ most: 1, missing: 1, closed: '2026-11-30T13:00:00Z' })], [member(1)]],
-    ['would refuse even with all pods healthy', [budget({ most: 0, missing: 1, closed: noon })], [member(1)]],
+    ['lacks more pods than evictions explain', [budget({ most: 1, missing: 3, closed: noon })], [member(1)]],
+    ['lacks a pod for which no node has room', [usedUp], [member(1), unplacedPod]],
     ['refuses a pod that is not ready', [budget({ most: 1, missing: 2, closed: noon })], [unreadyPod]],
     ['is not the only one in the way', [usedUp, otherBudget], [member(1), otherPod]],
   ])('does not play down a budget that %s', (_, budgets, pods) => {
-    expect(reasonAfter(draining(kind, budgets, pods), 1)).toMatch(/^(BUDGET_USED_UP|IMPOSSIBLE_BUDGET)$/);
+    expect(reasonAfter(draining(kind, budgets, pods), 1)).toBe('BUDGET_USED_UP');
   });
 
-  // Gardener drains for a selecting conductor, which therefore sees no refusals.
+  it('does not play down a budget that refuses with all pods healthy, or two budgets on one pod', () => {
+    expect(reasonAfter(draining(kind, [budget({ most: 0, closed: noon })]), 1)).toBe('IMPOSSIBLE_BUDGET');
+    expect(reasonAfter(draining(kind, [usedUp, budget({ name: 'second', most: 1 })]), 1)).toBe('SEVERAL_BUDGETS');
+  });
+
+  it('does not play down the drain of a node that is unreachable', () => {
+    const pool = draining(kind, [usedUp]).change(first, notReady);
+    expect(reasonAfter(pool, 1)).toBe(kind === 'selecting conductor' ? 'BUDGET_USED_UP' : 'NODE_UNREACHABLE');
+  });
+
+  // Gardener drains for a selecting conductor, which therefore sees neither refusals nor progress.
   if (kind === 'selecting conductor') return;
 
   it('shows a refusal as part of the drain once its budget has room again', () => {
@@ -64,6 +80,21 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     pool.after(0);
     pool.budgets = [openAgain];
     expect(reasonAfter(pool, 0)).toBe('EVICTION_BLOCKED as DRAIN');
+  });
+
+  it('does not play down a budget that keeps closing again while no pod leaves', () => {
+    const pool = draining(kind, [usedUp]);
+    pool.after(0);
+    pool.budgets = [budget({ most: 1, missing: 1, closed: pool.time(6) })];
+    expect(reasonAfter(pool, 6)).toBe('BUDGET_USED_UP');
+  });
+
+  it('does not play down a refusal by a budget whose status is out of date', () => {
+    const pool = draining(kind, [usedUp]);
+    pool.evictions = {};
+    pool.after(0);
+    pool.budgets = [{ ...usedUp, metadata: { ...usedUp.metadata, generation: 2 } }];
+    expect(reasonAfter(pool, 0)).not.toContain('DRAIN');
   });
 
   it('does not play down a webhook that refuses too', () => {
