@@ -84,7 +84,7 @@ export const recovering: CommandGroup = {
       positionals: 'NODE…',
       summary: 'retry the update of failed nodes',
       about: [
-        'Drains the node again, then updates it to the current configuration of its pool. Fix the cause first; explain shows why the update failed.',
+        'Drains the node again, then updates it to the current configuration of its pool. Fix the cause first; explain shows why the update failed. All nodes are checked first: if one cannot be retried, none is.',
       ],
       flags: [...cluster, 'yes', 'dry-run'],
       example: 'kubectl inplace retry gpu-2 --yes',
@@ -96,7 +96,7 @@ export const recovering: CommandGroup = {
       summary: 'let a rollout go on although a node has failed or is gone',
       about: [
         'A node that has failed, is degraded or has disappeared holds up its pool. If retry cannot help, set the node aside: the rollout then leaves it as it is and goes on with the other nodes. Say why with --because:',
-        'Use gone for a node that will not come back. Its Node may already be deleted. This ends when a new node registers under the same name.',
+        'Use gone for a node that will not come back. Its Node may already be deleted. This ends when a new node of the same name joins the pool.',
         'Use repair for a node that stays down or failed for a while. This lasts until you run the command with --undo.',
         'Use accepted for a node that is in service, although it is degraded since its update. This ends with the next update of the node.',
         'A rollout also stops if a workload fails on updated nodes. To go on all the same, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command.',

@@ -13,11 +13,10 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { knownPools, meansNode, refuseStranded, withoutNamesakes } from '../pools/find-pool.js';
+import { meansNode, refuseStranded, unknownNodeHelp, withoutNamesakes } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
 
 /** Explains the state of a node or pool, and what to do about it. */
@@ -35,7 +34,7 @@ export async function execute(call: Call): Promise<void> {
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
       detail: isInNoPool ? 'no in-place pool has this node' : `no ${meansNode(call) ? 'node' : 'in-place pool or node'} has this name`,
-      help: suggesting(subject, names, knownPools(loaded.pools)),
+      help: unknownNodeHelp(loaded, subject, names),
     });
   }
   tellUnknowns(call, loaded);

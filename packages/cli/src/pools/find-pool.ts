@@ -149,6 +149,12 @@ export function knownPools(pools: readonly { readonly name: string }[]): string 
     : `available pools: ${listed(names, 20)}`;
 }
 
+/** The name of a node that exists is not a typing mistake, so no other machine is suggested for it. */
+export function unknownNodeHelp({ pools, objects }: LoadedPools, name: string, known: readonly string[]): string {
+  const isInNoPool = pools.length > 0 && objects.nodes.some((node) => nameOf(node) === name);
+  return isInNoPool ? `check the node's labels; ${knownPools(pools)}` : suggesting(name, known, knownPools(pools));
+}
+
 /** Every node of the pools. */
 export const membersOf = ({ pools }: LoadedPools): readonly PoolMember[] => pools.flatMap((pool) => pool.members());
 
@@ -172,7 +178,7 @@ export function indexMembers(call: Pick<Call, 'flags'>, loaded: LoadedPools): (n
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${name}`,
       detail: 'the node is not in an in-place pool',
-      help: suggesting(name, [...byName.keys()], knownPools(loaded.pools)),
+      help: unknownNodeHelp(loaded, name, [...byName.keys()]),
     });
   };
 }

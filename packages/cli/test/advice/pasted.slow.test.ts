@@ -214,6 +214,12 @@ it.each([
   }
 });
 
+it.each(['retry os-1 --yes', 'explain os-1'])('%s suggests no other machine for a node that exists outside the pools', async (line) => {
+  landscape = await after(inPlace({}, 1), relabelled, 'set-aside os-1 --because repair --pool os')();
+  const { stderr } = await landscape.inplace(...line.split(' '));
+  expect(stderr).toContain("help: check the node's labels; available pools: os");
+});
+
 it('has a case for every command and for every type of action', () => {
   expect(Object.keys(commandsFor({ flags: {} })).filter((key) => !cases[key as keyof Commands]?.length)).toEqual([]);
   expect(Object.keys(requests).filter((type) => !rows.some(([, , , action]) => action === type))).toEqual([]);
