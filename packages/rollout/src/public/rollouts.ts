@@ -10,7 +10,7 @@ import { readConductorRecord } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { leaseWrite } from '../drivers/conductor/writes.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
-import { isNodeOf } from '../drivers/nodes/sharing.js';
+import { isNodeOf, setAsideOf } from '../drivers/nodes/sharing.js';
 import type { InPlacePoolSnapshot, NodesSnapshot } from '../drivers/nodes/types.js';
 import { poolNodeOf } from '../node/pool-node.js';
 import { isReady, nameOf } from '../objects/helpers.js';
@@ -65,13 +65,19 @@ const longestReason = 200;
 
 /** Where a pool's decisions are stored, and what they may be about. */
 interface Place {
-  readonly holders: readonly (ObjectMeta | undefined)[];
+  /** The decisions that apply, as the planner reads them. */
+  readonly entries: ReadonlyMap<string, aside.StoredSetAside>;
   readonly nodes: readonly Node[];
   /** Also the names of nodes that only a Machine knows. */
   readonly names: readonly string[];
   readonly progress: Partial<RolloutProgress> | undefined;
   readonly write: (annotations: Readonly<Record<string, string>>) => Write;
 }
+
+const decidedOn = (holder: ObjectMeta | undefined, nodes: Place['nodes'], progress: Place['progress']) => ({
+  entries: aside.setAsideNodes([holder], nodes, progress),
+  progress,
+});
 
 /** A manual pool with Machines has two places: the Lease for a conductor, and then a MachineDeployment for our controller. */
 function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnapshot['lease']): readonly Place[] {
@@ -81,24 +87,24 @@ function placesOf(pool: NamedPool | NodePool, name: string, lease: ConductorSnap
   const metadata = lease && readableMetadata(lease);
   const ofLease: Place = {
     ...known,
-    holders: [metadata],
-    progress: conductorProgress(lease),
+    ...decidedOn(metadata, nodes, conductorProgress(lease)),
     write: (each) => leaseWrite(pool.name, metadata, each),
   };
   if (view?.holder === undefined) return [ofLease];
   const noted = view.snapshot.deployments.find((deployment) => aside.readSetAside(deployment.metadata).some(([each]) => each === name));
   const holder = noted ?? view.holder;
   const write: Place['write'] = (annotations) => deploymentPatch(holder, { metadata: { annotations } });
-  const ofDeployment = { ...known, holders: [holder.metadata], progress: view.record?.progress, write };
+  const ofDeployment = { ...known, ...decidedOn(holder.metadata, nodes, view.record?.progress), write };
   if (view.isAuto) return [ofDeployment];
   return noted === undefined && view.snapshot.leader === 'machine-controller-manager' ? [ofLease] : [ofLease, ofDeployment];
 }
 
 /** A node that two pools select keeps both from completing, so either may set it aside. */
-function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
+function placeOfInPlacePool({ pool, nodes: given }: InPlacePoolSnapshot): Place {
   const record = parseNodesRecord(pool.status?.record ?? '');
   const progress = record?.progress ?? record?.memory;
-  const nodes = all.map(readableNode).filter((node) => isNodeOf(pool, progress, node));
+  const all = given.map(readableNode);
+  const nodes = all.filter((node) => isNodeOf(pool, progress, node));
   const { uid, resourceVersion } = pool.metadata ?? {};
   const write: Place['write'] = (annotations) => ({
     store: 'target',
@@ -106,7 +112,7 @@ function placeOfInPlacePool({ pool, nodes: all }: InPlacePoolSnapshot): Place {
     object: { name: nameOf(pool) },
     ...annotating({ uid, resourceVersion }, annotations),
   });
-  return { nodes, names: nodes.map(nameOf), holders: [pool.metadata], progress, write };
+  return { nodes, names: nodes.map(nameOf), entries: setAsideOf(pool, all), progress, write };
 }
 
 function placeOfLeasedPool({ nodes: given, record }: LeasedPool, lease: ConductorSnapshot['lease']): Place {
@@ -114,7 +120,7 @@ function placeOfLeasedPool({ nodes: given, record }: LeasedPool, lease: Conducto
   const { namespace = '', name = '', uid, resourceVersion } = metadata;
   const address = { store: 'target', resource: resources.leases, object: { namespace, name } } as const;
   const write: Place['write'] = (annotations) => ({ ...address, ...annotating({ uid, resourceVersion }, annotations) });
-  return { nodes, names: nodes.map(nameOf), holders: [metadata], progress: storedProgress({ record }), write };
+  return { nodes, names: nodes.map(nameOf), ...decidedOn(metadata, nodes, storedProgress({ record })), write };
 }
 
 const annotating = (precondition: object, annotations: object) =>
@@ -159,7 +165,7 @@ function acceptAt(place: Place, name: string, decision: aside.SetAside | undefin
   const failed = place.progress?.failedWorkloads?.find((each) => each.name === name);
   if (failed === undefined) return refused('NODE_UNKNOWN', name, 'no such workload has failed on an updated node of the pool');
   if (decision !== undefined && decision.as !== 'accepted') return refused('NOT_A_NODE', name, 'a workload can only be accepted');
-  const entries = aside.setAsideNodes(place.holders, place.nodes, place.progress);
+  const { entries } = place;
   const reason = decision?.reason?.slice(0, longestReason) || undefined;
   if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason) return { ok: true, value: undefined };
   return writeWith(place, entries, name, decision && { as: decision.as, reason, at, updatedAt: failed.seenAt });
@@ -175,8 +181,7 @@ function writeWith({ write }: Place, before: ReadonlyMap<string, aside.StoredSet
 }
 
 function writeAt(place: Place, name: string, decision: aside.SetAside | undefined, at: string): Result<Write | undefined> {
-  const { holders, nodes, names, progress } = place;
-  const entries = aside.setAsideNodes(holders, nodes, progress);
+  const { entries, nodes, names, progress } = place;
   const before = entries.get(name);
   const node = nodes.find((each) => nameOf(each) === name);
   const uid = aside.knownUid(name, node, progress) ?? before?.uid;

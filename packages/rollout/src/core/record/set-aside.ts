@@ -53,13 +53,18 @@ export function readSetAside(metadata: ObjectMeta | undefined): readonly (readon
 export const knownUid = (name: string, node: Node | undefined, progress: Partial<RolloutProgress> | undefined): string | undefined =>
   node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
 
+/** Whether the rollout tracks an earlier Node with this one's name. */
+export const isNamesake = (progress: Partial<RolloutProgress> | undefined, { metadata }: Node): boolean =>
+  progress?.tracked?.some(({ name, uid }) => name === metadata?.name && uid !== (metadata.uid ?? '')) === true;
+
 /** A workload is named as `namespace/name`, and no node's name has a slash. */
 export const isWorkloadName = (name: string): boolean => name.includes('/');
 
 /**
  * The decisions on these objects that still apply.
  *
- * @param isOfPool for `nodes` that are those of the whole cluster. A namesake outside the pool does not replace a node that is gone.
+ * @param isOfPool for `nodes` that are those of the whole cluster. A namesake outside the pool does not replace a node that the rollout
+ * still misses.
  */
 export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
@@ -72,8 +77,8 @@ export function setAsideNodes(
       return as === 'accepted' && progress?.failedWorkloads?.some((each) => each.name === name && each.seenAt === updatedAt) === true;
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
-    const member = node !== undefined && isOfPool(node) ? node : undefined;
-    if (as === 'gone') return (knownUid(name, member, progress) ?? uid) === uid;
+    const isStranger = node !== undefined && isNamesake(progress, node) && !isOfPool(node);
+    if (as === 'gone') return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
     if (node === undefined || node.metadata?.uid !== uid) return false;
     const found = poolNodeOf(node);
     return found.phase === 'Idle' && found.updatedAt === updatedAt;

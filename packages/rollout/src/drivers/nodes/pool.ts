@@ -23,7 +23,7 @@ import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import type { Gate } from '../../core/gates/gate.js';
 import type { NodeFacts } from '../../core/node.js';
-import { isLeftOut } from '../../core/record/set-aside.js';
+import { isLeftOut, isNamesake } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';
 import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
@@ -128,7 +128,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isUnproven = (node: Node): boolean =>
     (selected.length === 0 || (soakingSince !== undefined && soakedAt === undefined && canaries.includes(nameOf(node)))) &&
     tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
-  const isKept = (node: Node): boolean => (unwell.has(nameOf(node)) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
+  const isUnwell = (node: Node): boolean => unwell.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
+  const isKept = (node: Node): boolean => (isUnwell(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
   const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
   const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
   const useOf = (node: string) => sharing?.useOf(node);

@@ -13,7 +13,7 @@ import { limitOfPolicy } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import { slotsOf } from '../../core/record/record.js';
-import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
+import { isLeftOut, isNamesake, setAsideNodes, type StoredSetAside } from '../../core/record/set-aside.js';
 import { type NodesRecord, parseNodesRecord } from './driver.js';
 
 export const recordOf = ({ status }: InPlacePool) => (status?.record === undefined ? undefined : parseNodesRecord(status.record));
@@ -21,11 +21,12 @@ export const recordOf = ({ status }: InPlacePool) => (status?.record === undefin
 /** Whether the pool selects the node, has claimed it, or still judges what its update did to it. */
 export function isNodeOf(pool: InPlacePool, progress: Partial<RolloutProgress> | undefined, node: Node): boolean {
   if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool)) return true;
-  const isTracked = progress?.tracked?.some(({ name, uid }) => name === nameOf(node) && uid === node.metadata?.uid) === true;
+  if (isNamesake(progress, node)) return false;
+  const isTracked = progress?.tracked?.some(({ name }) => name === nameOf(node)) === true;
   return isTracked || own(progress?.ill, nameOf(node)) !== undefined;
 }
 
-export function setAsideOf(pool: InPlacePool, nodes: readonly Node[]): SetAsideNodes {
+export function setAsideOf(pool: InPlacePool, nodes: readonly Node[]): ReadonlyMap<string, StoredSetAside> {
   const record = recordOf(pool);
   const progress = record?.progress ?? record?.memory;
   return setAsideNodes([pool.metadata], nodes, progress, (node) => isNodeOf(pool, progress, node));
@@ -65,7 +66,9 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const limit = pool.spec.orchestrationType === 'Manual' ? (policy.manualMaximumParallel ?? Infinity) : limitOfPolicy(policy, members.size);
   const { status, reason } = findCondition(pool, 'Complete') ?? {};
   return {
-    ...{ name, members, used, policy, limit, ill: Object.keys(ill), setAside: setAsideOf(pool, all) },
+    ...{ name, members, used, policy, limit, ill: Object.keys(ill) },
+    // Limits go by names across pools, so here any Node with the name of one that is gone counts.
+    setAside: setAsideNodes([pool.metadata], all, record?.progress ?? record?.memory),
     ...{ isComplete: status === 'True', isManual: pool.spec.orchestrationType === 'Manual' },
     untried: trial?.outcome === undefined ? canaries : [],
     // An invalid pool no longer keeps its record.

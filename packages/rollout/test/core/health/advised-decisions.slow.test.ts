@@ -45,6 +45,20 @@ describe('an InPlacePool', () => {
     pool.update(second);
     moveTo(pool, 'gpu').after(0);
     expect(pool.started).toEqual([first, second, first]);
+    pool.update(first);
+    moveTo(pool, 'none').after(1);
+    expect(pool.said()).not.toContain('gone for good');
+  });
+
+  it('stays stopped if a node that is worse registers again outside the pool between two plans', () => {
+    const pool = new InPlace({}, 2);
+    pool.update(first, gpus('0'));
+    moveTo(pool.removeNode(first).register(first), 'none').after(1);
+    expect(pool.after(600)).toBe(1);
+    expect(advisedIn(pool)).toMatchObject({ type: 'give-up', node: first });
+    pool.setAside(first, { as: 'gone' });
+    pool.update(second);
+    expect(pool.report().isComplete).toBe(true);
   });
 
   it('accepts a node that is worse, although it no longer selects it', () => {
@@ -56,5 +70,10 @@ describe('an InPlacePool', () => {
     expect(pool.setAside(first, { as: 'accepted' })).toBeUndefined();
     pool.update(second);
     expect(pool.report().isComplete).toBe(true);
+
+    pool.setAside(second, { as: 'repair' });
+    expect(pool.said()).toContain('node-01, accepted as it is');
+    expect(pool.setAside(first, undefined)).toBeUndefined();
+    expect(pool.said()).not.toContain('accepted as it is');
   });
 });

@@ -109,6 +109,17 @@ describe('a node in several pools', () => {
     expect(cluster.states()).toEqual([complete, complete]);
   });
 
+  it("counts a node against its pool's limit, although another pool has given up an earlier node of that name", () => {
+    const cluster = new Shared('abc', { boot: limit(1), os: { nodes: 'bc', paused: true } }).settle();
+    const os = cluster.pools.get('os')!;
+    const annotations = { 'inplace.gardener.cloud/set-aside': JSON.stringify({ a: { as: 'gone', at: cluster.now(), uid: 'earlier' } }) };
+    cluster.pools.set('os', { ...os, metadata: { ...os.metadata, annotations } });
+    cluster.apply({ paused: false }, 'os').settle();
+    expect(cluster.detail('b', 'os')).toContain('the limit of 1 in pool boot is used up by a');
+    expect(cluster.roll()).toBe(1);
+    expect(cluster.states()).toEqual([complete, complete]);
+  });
+
   it('calls no person while the other pool is at work, and says what it waits for', () => {
     const cluster = new Shared('ab', { boot: { policy: { updateTimeout: '5h' } }, os: {} }).settle();
     cluster.event('a', 'attempt-started').patch('a', notReady).settle().settle(90);
