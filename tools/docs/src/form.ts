@@ -14,8 +14,7 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
   return pages.flatMap((page) => {
     const found: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
-      ...page.lines.map((text, index) => [index + 1, widthProblem('line', text.length)] as const),
-      ...page.tables.map(({ line, columns }) => [line, widthProblem('aligned table', tableWidth(columns))] as const),
+      ...page.lines.map((text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const),
       ...page.links.map(({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const),
       ...(isManual(page.path) ? page.blocks : []).map((block) => [block.line, blockProblem(block, exists, read)] as const),
     ];
@@ -23,10 +22,9 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
   });
 }
 
-const tableWidth = (columns: readonly number[]): number => columns.reduce((sum, cell) => sum + cell + ' | '.length, 1);
-
-const widthProblem = (what: string, actual: number): string | undefined =>
-  actual > width ? `the ${what} is ${actual} characters wide; the limit is ${width}` : undefined;
+/** Markdown cannot wrap the row of a table, and its cells need room for whole sentences. */
+const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
+  length > width && !isRow ? `the line is ${length} characters wide; the limit is ${width}` : undefined;
 
 function lengthProblem({ path, lines: { length } }: Page): string | undefined {
   const [least, most] = [readmeLines.least, path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage];

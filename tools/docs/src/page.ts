@@ -16,8 +16,8 @@ export interface Page {
   readonly lines: readonly string[];
   readonly blocks: Block[];
   readonly links: { readonly line: number; readonly target: string }[];
-  /** `columns` holds the width of the widest cell of each. */
-  readonly tables: { readonly line: number; readonly columns: number[] }[];
+  /** The numbers of the lines that are rows of a table. */
+  readonly rows: Set<number>;
   readonly anchors: Set<string>;
   /** From `<!-- cluster: … -->`. */
   cluster?: string;
@@ -26,21 +26,16 @@ export interface Page {
 const markdown = new MarkdownIt({ html: true });
 
 export function parsePage(path: string, text: string): Page {
-  const page: Page = { path, lines: text.trimEnd().split('\n'), blocks: [], links: [], tables: [], anchors: new Set() };
+  const page: Page = { path, lines: text.trimEnd().split('\n'), blocks: [], links: [], rows: new Set(), anchors: new Set() };
   const slugger = new Slugger();
-  let [line, column, parent] = [1, 0, ''];
+  let line = 1;
+  let parent = '';
   for (const { type, map, info, content, children } of markdown.parse(text, {})) {
     if (map !== null) line = map[0] + 1;
     if (type === 'fence' || type === 'code_block') page.blocks.push({ line, code: content, ...parseInfo(info) });
     if (type === 'html_block') readDirectives(page, content, line);
-    if (type === 'table_open') page.tables.push({ line, columns: [] });
-    if (type === 'tr_open') column = 0;
+    if (type === 'tr_open') page.rows.add(line);
     if (parent === 'heading_open') page.anchors.add(slugger.slug((children ?? []).map((child) => child.content).join('')));
-    if (parent === 'th_open' || parent === 'td_open') {
-      const { columns } = page.tables.at(-1)!;
-      columns[column] = Math.max(columns[column] ?? 0, content.length);
-      column += 1;
-    }
     for (const child of children ?? []) {
       const target = child.attrGet('href') ?? child.attrGet('src');
       if (target !== null) page.links.push({ line, target });

@@ -12,6 +12,7 @@ const problemsOf = (text: string, path = 'docs/a.md') =>
 it.each([
   ['a full line', 'x'.repeat(120)],
   ['links that resolve', '# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](../docs/b.md) [d](https://example.org)'],
+  ['a wide row of a table', `| a | b |\n| - | - |\n| a | ${'x'.repeat(120)} |`],
   ['a link in code', '`[a](gone.md)`'],
   ['a command that the covering file has', '```sh covered-by=docs/b.md\nnpm test  # everything\n```'],
   ['a file in any language', '```ini file=a.service\n```'],
@@ -21,7 +22,7 @@ it.each([
 
 it.each([
   [':2: the line is 121', `\n${'x'.repeat(121)}`],
-  ['the aligned table is 127', `| ${'x'.repeat(60)} | b |\n| - | - |\n| a | ${'x'.repeat(60)} |`],
+  [':1: the line is 121', `| ${'x'.repeat(117)} |`],
   ['docs/gone.png does not exist', '![a](gone.png)'],
   ['docs/gone.md does not exist', '[a]\n\n[a]: ../docs/gone.md'],
   ['docs/b.md has no heading #gone', '[a](b.md#gone)'],
