@@ -86,7 +86,7 @@ export const oldestTypeScript = async (sandbox) => {
 };
 
 /**
- * The override of docs/support.md leaves a single copy of client-node, and a kubeconfig with an auth provider works through it.
+ * The override of docs/reference/support.md leaves a single copy of client-node, and a kubeconfig with an auth provider works through it.
  * The controllers that the tests run with client-node 1 compile and run with it too.
  * @param {Sandbox} sandbox
  */

@@ -25,7 +25,7 @@ export interface Area {
 }
 
 /**
- * A rule by which these packages answer otherwise than upstream on purpose. `mark` names the row of docs/differences.md
+ * A rule by which these packages answer otherwise than upstream on purpose. `mark` names the row of docs/reference/differences.md
  * that says why. `when` looks at the input alone, never at a case id.
  */
 export interface Difference {

@@ -5,7 +5,7 @@ import { loadAdapters, type Adapters } from '../src/adapters.js';
 import { expectedAreas } from '../src/expected-areas.js';
 
 const sources = join(import.meta.dirname, '../src');
-const document = readFileSync(join(import.meta.dirname, '../../../docs/differences.md'), 'utf8');
+const document = readFileSync(join(import.meta.dirname, '../../../docs/reference/differences.md'), 'utf8');
 const namesIn = (folder: string): readonly string[] => (existsSync(join(sources, folder)) ? readdirSync(join(sources, folder)) : []);
 const caseFiles = [...new Set([...namesIn('adapters'), ...namesIn('differences').map((name) => basename(name, '.ts'))])];
 
@@ -24,7 +24,7 @@ describe('adapters and differences', () => {
     );
   });
 
-  it('every difference has its entry in docs/differences.md', () => {
+  it('every difference has its entry in docs/reference/differences.md', () => {
     const marks = loaded.flatMap(({ differences }) => differences.map(({ mark }) => mark));
     expect(marks.filter((mark) => !document.includes(`** <!-- ${mark} -->\n`))).toEqual([]);
   });

@@ -1,4 +1,4 @@
-// Runs the controller of docs/embed-node-state.md on a node whose pod is slow to leave. Every patch conflicts at its first try,
+// Runs the controller of docs/libraries/node-state.md on a node whose pod is slow to leave. Every patch conflicts at its first try,
 // and the server is away for a moment after each installation.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';

@@ -8,21 +8,16 @@ import { betweenMarkers, type Generated, type Output, root } from './output.js';
 import { chart } from './pages/chart.js';
 import { configuration } from './pages/configuration.js';
 import { kindsOfPool } from './pages/kinds.js';
+import { mainApis } from './pages/main-api.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
-import { referenceOf } from './reference/reference.js';
 import { importSources } from './schemas/import-sources.js';
-
-function reference(): Generated {
-  const { files, problems } = referenceOf(root);
-  return { outputs: [...files].map(([path, text]) => ({ path, text })), owns: /^docs\/reference\//, problems };
-}
 
 async function commands(): Promise<Generated> {
   let help = '';
   const code = await run(['help', '--markdown'], { stdout: { write: (text) => (help += text) }, stderr: process.stderr, env: {} });
   if (code !== 0) throw new Error(`\`help --markdown\` ended with ${code}`);
-  return { outputs: [page('docs/cli.md', 'the commands of packages/cli', [help])] };
+  return { outputs: [page('docs/reference/commands.md', 'the commands of packages/cli', [help])] };
 }
 
 async function failures(): Promise<Generated> {
@@ -43,7 +38,7 @@ function support(): Generated {
 const suites = (): Promise<{ readonly outputs: readonly Output[] }> => import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
 
 export const generators = {
-  reference,
+  'main APIs': mainApis,
   commands,
   configuration,
   rules,

@@ -78,7 +78,7 @@ export function addGardener(wanted: string): Report {
   return {
     done: [
       `The oracle and interop use Gardener ${version} and machine-controller-manager ${manager}.`,
-      'Regenerated the structure checks, the tables of feature gates and docs/support.md.',
+      'Regenerated the structure checks, the tables of feature gates and docs/reference/support.md.',
     ],
     decisions: [
       ...listing('These new fields are now accepted. Decide whether they need a rule or affect the hash of a pool:', newFields),

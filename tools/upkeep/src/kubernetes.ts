@@ -154,7 +154,7 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
       ...listing('Last versions:', ends),
       ...listing('Gates that are on by default:', gatesWith(true)),
       ...schemas.done,
-      `The oracle and docs/support.md use ${version}.`,
+      `The oracle and docs/reference/support.md use ${version}.`,
     ],
     decisions: [
       ...listing(

@@ -99,7 +99,7 @@ export const listing = (title: string, items: readonly string[]): readonly strin
 export const staleMentions = (version: string): readonly string[] =>
   listing(
     `Check what these pages say about ${version}:`,
-    run('git', ['ls-files', '*.md', ':!*CHANGELOG.md', ':!docs/support.md'])
+    run('git', ['ls-files', '*.md', ':!*CHANGELOG.md', ':!docs/reference/support.md'])
       .trim()
       .split('\n')
       .filter((file) => existsSync(inRoot(file)) && read(file).includes(version)),

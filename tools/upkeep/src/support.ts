@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { portedFile, readPorted } from './ported-logic.js';
 import { inRoot, pinnedVersion, read, type Report, staleMentions, write } from './repository.js';
 
-/** The versions that we test with, oldest first. Tests, generators and docs/support.md all take them from support.json. */
+/** The versions that we test with, oldest first. Tests, generators and docs/reference/support.md all take them from support.json. */
 export interface Support {
   /** One patch of each minor whose declared features we know. */
   readonly kubernetes: readonly string[];
@@ -15,7 +15,7 @@ export interface Support {
 }
 
 const supportFile = 'tools/upkeep/support.json';
-const page = 'docs/support.md';
+const page = 'docs/reference/support.md';
 const tablePlace = /(?<=<!-- support table: .* -->\n)[^]*(?=<!-- end of support table -->)/;
 export const gardenerModule = 'tests/oracle/go/gardener';
 export const machineControllerManager = 'github.com/gardener/machine-controller-manager';

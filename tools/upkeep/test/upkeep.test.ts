@@ -133,7 +133,7 @@ describe('npm run upkeep -- support', () => {
 
   it('writes the table and the engines from support.json', () => {
     const files = supportFiles({ ...readSupport(), oldestNode: '22.12' });
-    expect(files).toContainEqual({ path: 'docs/support.md', text: expect.stringContaining('| Node | 22.12 or newer |') });
+    expect(files).toContainEqual({ path: 'docs/reference/support.md', text: expect.stringContaining('| Node | 22.12 or newer |') });
     expect(files).toContainEqual({ path: 'packages/api/package.json', text: expect.stringContaining('"node": ">=22.12"') });
   });
 });

@@ -12,7 +12,7 @@ export type ConfigReading =
   | {
       /** Whether the configuration is valid. */
       readonly ok: true;
-      /** The configuration with its defaults. docs/configuration.md describes the file. */
+      /** The configuration with its defaults. docs/reference/configuration.md describes the file. */
       readonly config: AgentConfig;
     }
   | {

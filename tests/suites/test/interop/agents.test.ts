@@ -17,7 +17,7 @@ describe('comparing two nodes', () => {
 });
 
 describe('an intended difference', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../../docs/differences.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../../../docs/reference/differences.md'), 'utf8');
 
   it.each([...new Set(intended.map(({ name }) => name))])('%s is documented', (name) => {
     expect(page).toContain(`** <!-- ${name} -->\n`);

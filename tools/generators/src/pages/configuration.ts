@@ -59,5 +59,5 @@ const sections = (): string[] => [
 ];
 
 export const configuration = (): Generated => ({
-  outputs: [page('docs/configuration.md', 'the schemas and roles of the programs', sections())],
+  outputs: [page('docs/reference/configuration.md', 'the schemas and roles of the programs', sections())],
 });

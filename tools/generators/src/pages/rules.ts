@@ -94,7 +94,7 @@ export function rules(): Generated {
     'Each entry has the rule and its reason, the error, and its messages. _Source_ links to our code, and names the',
     'function in [Gardener](https://github.com/gardener/gardener) that the rule follows, unless it says otherwise, and the',
     'first release that had it. See also the [differences from upstream](differences.md) and',
-    '[how to add a rule](maintainers/rules.md).',
+    '[how to add a rule](../maintainers/rules.md).',
     '',
     ...chapters.flatMap((chapter) => [
       `## ${chapter.title}`,
@@ -107,5 +107,5 @@ export function rules(): Generated {
         .map((rule) => entry(rule, definitions.get(rule.id))),
     ]),
   ];
-  return { outputs: [page('docs/rules.md', 'the rules of packages/validation', lines)] };
+  return { outputs: [page('docs/reference/rules.md', 'the rules of packages/validation', lines)] };
 }

@@ -104,7 +104,7 @@ const renderReasons = (): string =>
     '',
     '`status` and `explain` give each node one of these codes, with the cause and the command that helps. In a program it',
     'is the `code` of a `Blocker`, and this list is `blockerCodes`. Later releases may add codes. They are grouped by when',
-    'a pool signals that it [needs a person](concepts.md#when-a-pool-needs-a-person). A node that counts as failed raises',
+    'a pool signals that it [needs a person](../concepts.md#when-a-pool-needs-a-person). A node that counts as failed raises',
     'that signal at once, whatever its code.',
     '',
     'While a wait is an ordinary part of a rollout, people see `ASKING`, `QUEUED`, `DRAIN`, `UPDATING` or `STARTING`',
@@ -122,7 +122,7 @@ const renderReasons = (): string =>
 
 export const stateMachine = (): Generated => ({
   outputs: [
-    page('docs/state-machine.md', 'the tables of packages/node-state', [renderPhases()]),
-    page('docs/reasons.md', 'the tables of packages/rollout', [renderReasons()]),
+    page('docs/reference/state-machine.md', 'the tables of packages/node-state', [renderPhases()]),
+    page('docs/reference/codes.md', 'the tables of packages/rollout', [renderReasons()]),
   ],
 });

@@ -10,7 +10,7 @@ import type { Installer } from './install.js';
 
 const namespace = 'node-rollout';
 
-// The rights that docs/embed-state-machine.md names for `runNodeRollout`, without those for forced drains and volumes.
+// The rights that docs/libraries/controller.md names for `runNodeRollout`, without those for forced drains and volumes.
 const clusterRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch', 'patch'] },
   { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },

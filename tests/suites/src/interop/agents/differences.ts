@@ -9,7 +9,7 @@ export interface Difference {
 }
 
 interface Intended {
-  /** Of the entry in docs/differences.md. */
+  /** Of the entry in docs/reference/differences.md. */
   readonly name: string;
   readonly key: RegExp;
   /** Limits it to checkpoints with a matching title. */
