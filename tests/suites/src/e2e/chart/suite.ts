@@ -15,6 +15,12 @@ import { renderChecks } from './renders.js';
 const [kind, key] = [resources.validatingWebhookConfigurations, { name: 'gardener-inplace-pools-self-signed' }];
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] };
 
+/**
+ * Includes "Upgrade" of docs/without-gardener/install.md. The value that it changes is a memory limit, not the image.
+ *
+ *     helm upgrade gardener-inplace ../gardener-inplace/charts/gardener-inplace \
+ *       --namespace inplace --reuse-values --set image=IMAGE
+ */
 async function* releases({ controlPlane, client }: Cluster, helm: string, folder: string): AsyncIterable<Check> {
   const env = { HOME: folder, KUBECONFIG: join(folder, 'kubeconfig') };
   await writeFile(env.KUBECONFIG, controlPlane.kubeconfig(), { mode: 0o600 });

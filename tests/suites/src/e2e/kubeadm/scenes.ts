@@ -57,12 +57,14 @@ const pool = (name: string, spec: object) => ({
 });
 
 /**
- * The steps of docs/plain-clusters.md, with this cluster's values and the example pool:
+ * The steps of install.md and reboot.md in docs/without-gardener, with this cluster's values and the example pool:
  *
- *     helm install gardener-inplace charts/gardener-inplace --namespace inplace --create-namespace --set image=IMAGE
+ *     helm install gardener-inplace ../gardener-inplace/charts/gardener-inplace \
+ *       --namespace inplace --create-namespace --set image=IMAGE
  *     kubectl rollout status daemonset/gardener-inplace-node-agent --namespace inplace
  *     kubectl apply -f reboot.yaml
  *     kubectl wait inplacepool/reboot --for=condition=Complete --timeout=2h
+ *     touch /run/reboot-required
  */
 const singleNode: Scene = async function* (stage) {
   await stage.helm('first');
@@ -97,6 +99,12 @@ const reboots: Scene = async function* (stage) {
   await stage.kubectl('delete', example('reboot'));
 };
 
+/**
+ * Ends with the first steps of "Uninstall" in docs/without-gardener/install.md. It deletes the only pool by its name.
+ *
+ *     kubectl delete inplacepools --all
+ *     kubectl inplace release NODE --failed
+ */
 const badUpdate: Scene = async function* (stage) {
   const observer = stage.observe();
   const apply = ['sh', '-c', 'echo "$TARGET is broken"; exit 3'];
@@ -145,6 +153,15 @@ const stoppedKubelet: Scene = async function* (stage) {
   await stage.kubectl('delete', 'inplacepool/stopping');
 };
 
+/**
+ * Waits for the webhook as docs/without-gardener/install.md does, and then follows kubeadm.md:
+ *
+ *     kubectl rollout status deployment/gardener-inplace-admission --namespace inplace
+ *     kubectl apply -f kubeadm.yaml
+ *     kubectl wait inplacepool/workers --for=condition=Complete --timeout=4h
+ *     kubectl version
+ *     kubectl get nodes
+ */
 const upgrade: Scene = async function* (stage) {
   const { on, waitFor } = stage;
   const skipping = pool('skipping', { kubernetesVersion: '1.35.0', upToDate: ['false'], reboot: 'Always' });
@@ -186,6 +203,13 @@ const upgrade: Scene = async function* (stage) {
   await stage.kubectl('delete', example('kubeadm'), example('reboot'));
 };
 
+/**
+ * Ends by removing the agents as docs/without-gardener/install.md does. It repeats the values instead of reusing them.
+ *
+ *     helm upgrade gardener-inplace ../gardener-inplace/charts/gardener-inplace \
+ *       --namespace inplace --reuse-values --set agent.uninstall=true
+ *     kubectl rollout status daemonset/gardener-inplace-node-agent --namespace inplace
+ */
 const installer: Scene = async function* (stage) {
   const { on, waitFor } = stage;
   const node = allNodes.at(-1)!;
