@@ -26,7 +26,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Nodes without a Machine that are updated in place by commands on their hosts. The right to write it means root on its nodes.
+          description: A group of nodes that are updated in place by commands on their hosts. Anyone who may write it can run commands as root there.
           properties:
             apiVersion:
               type: string
@@ -40,7 +40,7 @@ spec:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
             spec:
-              description: Which nodes, what they are to run, and how they get there. Commands are a program and its arguments, run as root without a shell. Every node can read the spec, so it must hold no secrets.
+              description: The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell. Every node can read the spec, so it must hold no secrets.
               type: object
               properties:
                 nodeSelector:
@@ -48,7 +48,7 @@ spec:
                   type: object
                   properties:
                     matchLabels:
-                      description: Labels that all must be there, with these values.
+                      description: Labels that an object must have, with these values.
                       type: object
                       additionalProperties:
                         type: string
@@ -56,7 +56,7 @@ spec:
                         pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$
                       maxProperties: 50
                     matchExpressions:
-                      description: Requirements that all must hold.
+                      description: Requirements that must all be met.
                       type: array
                       items:
                         type: object
@@ -75,7 +75,7 @@ spec:
                               - Exists
                               - DoesNotExist
                           values:
-                            description: For `In` and `NotIn`, of which there is at least one; absent otherwise.
+                            description: At least one value for `In` and `NotIn`. Other operators take none.
                             type: array
                             items:
                               type: string
@@ -94,17 +94,17 @@ spec:
                     - rule: "size(dyn(self)) == ((has(dyn(self).matchLabels) ? 1 : 0) + (has(dyn(self).matchExpressions) ? 1 : 0))"
                       message: has an unknown key; the keys are matchLabels and matchExpressions
                 target:
-                  description: What the nodes are to run. Commands get it in the environment variable `TARGET`.
+                  description: The version that the nodes should run, in any format. Commands get it in the environment variable `TARGET`.
                   type: string
                   maxLength: 1024
                   pattern: ^[^\x00]*$
                 kubernetesVersion:
-                  description: The kubelet version after the update, such as `1.34.3`. It turns on the version rules. Commands get it in `KUBERNETES_VERSION`.
+                  description: The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands get it in `KUBERNETES_VERSION`.
                   type: string
                   maxLength: 64
                   pattern: ^v?(0|[1-9]\d{0,3})(\.(0|[1-9]\d{0,3})){2}(-[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
                 upToDate:
-                  description: Asks whether the node is up to date. Exit code 0 means yes, 1 means no, and anything else is a problem. It must change nothing.
+                  description: Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing.
                   type: array
                   items:
                     type: string
@@ -116,7 +116,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 prepare:
-                  description: Fetches what the update needs, before the node is cordoned. It must be safe to repeat.
+                  description: Command that downloads what the update needs, before the node is cordoned. It must be safe to repeat.
                   type: array
                   items:
                     type: string
@@ -128,7 +128,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 apply:
-                  description: Updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`.
+                  description: Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`.
                   type: array
                   items:
                     type: string
@@ -155,16 +155,16 @@ spec:
                     - rule: duration(self) >= duration('10s') && duration(self) <= duration('12h')
                       message: must be from 10s to 12h
                 orchestrationType:
-                  description: "Who selects the next node: the controller, or a person. Default: `Auto`."
+                  description: "Who selects the next node: the controller (`Auto`) or you (`Manual`). Default: `Auto`."
                   type: string
                   enum:
                     - Auto
                     - Manual
                 paused:
-                  description: "No further node starts, and updates that have begun finish. Default: false."
+                  description: "If true, no further update starts. Updates that have begun still finish. Default: false."
                   type: boolean
                 after:
-                  description: Names of the pools that go first. No node starts until they are complete.
+                  description: Names of the pools that are updated first. This pool starts no update until those pools are complete.
                   type: array
                   items:
                     type: string
@@ -172,7 +172,7 @@ spec:
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   maxItems: 50
                 policy:
-                  description: "The limit and the rollout policy, with the keys of a policy file. Default: one node at a time, and no limit in a manual pool."
+                  description: "When nodes are updated, how many at once, and with which checks. Default: one node at a time, and no limit in a manual pool."
                   type: object
                   properties:
                     window:
@@ -181,7 +181,7 @@ spec:
                         - end
                       minItems: 1
                       maxItems: 50
-                      description: 'When nodes may be updated. A node starts only if it is expected to be back before the window closes. An InPlacePool has no Shoot, so with `shoot` no node ever starts. Default: always. The value is a string such as "Mon-Thu 22:00-04:00", an object with start and end, or a list of 1 to 50 of these. Has no effect if `orchestrationType` is `Manual`.'
+                      description: 'When nodes may be updated. An update starts only if it is expected to finish before the window closes. An InPlacePool has no Shoot, so with `shoot` no update ever starts. Default: always. The value is a string such as "Mon-Thu 22:00-04:00", an object with start and end, or a list of 1 to 50 of these. Has no effect if `orchestrationType` is `Manual`.'
                       maxLength: 5000
                       x-kubernetes-preserve-unknown-fields: true
                       minimum: 1
@@ -230,7 +230,7 @@ spec:
                             type: string
                             pattern: ^\s*(([01]?\d|2[0-3]):[0-5]\d|24:00)(:00)?\s*$
                           end:
-                            description: "When the window closes: on the next day, unless it is later than start."
+                            description: "When the window closes: on the next day, unless it is later than `start`."
                             maxLength: 5000
                             type: string
                             pattern: ^\s*(([01]?\d|2[0-3]):[0-5]\d|24:00)(:00)?\s*$
@@ -258,7 +258,7 @@ spec:
                           type: string
                           pattern: ^\s*(([01]?\d|2[0-3]):[0-5]\d|24:00)(:00)?\s*$
                         end:
-                          description: "When the window closes: on the next day, unless it is later than start."
+                          description: "When the window closes: on the next day, unless it is later than `start`."
                           maxLength: 5000
                           type: string
                           pattern: ^\s*(([01]?\d|2[0-3]):[0-5]\d|24:00)(:00)?\s*$
@@ -285,7 +285,7 @@ spec:
                         type: string
                         pattern: ^\d{4}-\d\d-\d\d(.+\d{4}-\d\d-\d\d)?$
                     expectedNodeDuration:
-                      description: "Time assumed for one node until one has been measured, without `loadBalancerDelay`. Changing either discards the measurements. Default: `10m`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Assumed time to update one node, until an update has been measured. It does not include `loadBalancerDelay`. Changing either field discards the measurements. Default: `10m`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -295,10 +295,10 @@ spec:
                     canary:
                       minimum: 0
                       maximum: 100
-                      description: "Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Number of nodes that are updated before all others, to test the new version. Default: 0, or 1 with `soak`. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     soak:
-                      description: "How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "How long the updated canaries must stay healthy before other nodes are updated. With `canary` alone, it is one minute. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -306,7 +306,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     pauseBetweenWaves:
-                      description: "Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Pause after each wave, a group of nodes that are updated together. Without a pause, the next update starts as soon as another ends. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -316,13 +316,13 @@ spec:
                     stopAfterFailures:
                       minimum: 1
                       maximum: 9007199254740991
-                      description: "No node starts while this many nodes have failed. Default: no limit. Has no effect if `orchestrationType` is `Manual`."
+                      description: "No update starts while this many nodes have failed. Default: no limit. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     waitForPods:
-                      description: "Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Default: `false`. Has no effect if `orchestrationType` is `Manual`."
                       type: boolean
                     podHoldTimeout:
-                      description: "How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter: for jobs from when their node is tainted, for others once no other node can start. `0s` ignores the annotations. Default: `1h`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. `0s` ignores the annotations. Default: `1h`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -330,10 +330,10 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     compareWithBaseline:
-                      description: "Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem condition, or a static or DaemonSet pod that is not ready. Default: `true`."
+                      description: "Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or problem condition, or a static or DaemonSet pod that is not ready. Default: `true`."
                       type: boolean
                     recoveryTimeout:
-                      description: "How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`. The value is a duration such as 90s, 1h30m or 2d."
+                      description: "How long a node may be degraded or missing after its update before it counts as failed. Default: `30m`. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -350,7 +350,7 @@ spec:
                         pattern: ^[\w./-]{1,320}\*?$
                     checks:
                       maxItems: 10
-                      description: "Requests or Prometheus queries that must pass before a node starts, after it is back, or both. They are repeated, so they must not act. Default: none."
+                      description: "Requests or Prometheus queries that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything. Default: none."
                       type: array
                       items:
                         required:
@@ -358,7 +358,7 @@ spec:
                         type: object
                         properties:
                           name:
-                            description: Shown in reports.
+                            description: The name that is shown in reports.
                             maxLength: 5000
                             type: string
                             pattern: ^[A-Za-z0-9][\w.-]{0,62}$
@@ -367,16 +367,16 @@ spec:
                               - before
                               - after
                               - both
-                            description: "Before a node starts, after it, or both. Default: both."
+                            description: "Whether it runs before the update of a node, after it, or both. Default: `both`."
                             type: string
                           url:
-                            description: "The address to request. Variables such as $(NODE_NAME) are replaced. Default: the key url of the credentials."
+                            description: "The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret."
                             maxLength: 5000
                             type: string
                             pattern: ^https?://[^\s/?#@\\]{1,300}([/?]\S{0,})?$
                           headers:
                             maxProperties: 20
-                            description: More headers of the request. Credentials belong in secret.
+                            description: More headers of the request. Credentials belong in `secret`.
                             type: object
                             additionalProperties:
                               maxLength: 5000
@@ -419,7 +419,7 @@ spec:
                             message: must not have command or secretDirectory, because a pool runs nothing in the controller; use url and secret
                     hooks:
                       maxItems: 10
-                      description: "Requests that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none."
+                      description: "Requests that are sent before and after the update of a node, even if it fails. They must be safe to repeat. Default: none."
                       type: array
                       items:
                         required:
@@ -427,7 +427,7 @@ spec:
                         type: object
                         properties:
                           name:
-                            description: Shown in reports.
+                            description: The name that is shown in reports.
                             maxLength: 5000
                             type: string
                             pattern: ^[A-Za-z0-9][\w.-]{0,62}$
@@ -436,16 +436,16 @@ spec:
                               - before
                               - after
                               - both
-                            description: "Before a node starts, after it, or both. Default: both."
+                            description: "Whether it runs before the update of a node, after it, or both. Default: `both`."
                             type: string
                           url:
-                            description: "The address to request. Variables such as $(NODE_NAME) are replaced. Default: the key url of the credentials."
+                            description: "The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret."
                             maxLength: 5000
                             type: string
                             pattern: ^https?://[^\s/?#@\\]{1,300}([/?]\S{0,})?$
                           headers:
                             maxProperties: 20
-                            description: More headers of the request. Credentials belong in secret.
+                            description: More headers of the request. Credentials belong in `secret`.
                             type: object
                             additionalProperties:
                               maxLength: 5000
@@ -476,7 +476,7 @@ spec:
                             type: string
                             pattern: ^(0|(\d{1,5}(\.\d{1,6})?(ms|s|m|h)){1,4})$
                           notification:
-                            description: Nothing waits for the hook. It is tried at least four times, and its failure is an Event.
+                            description: If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event.
                             type: boolean
                           body:
                             x-kubernetes-preserve-unknown-fields: true
@@ -499,13 +499,13 @@ spec:
                     maxUnavailable:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no node starts. Default: `1`. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no update starts. Default: `1`. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^\d{1,9}%$
                     maxUnavailablePer:
                       maxProperties: 5
-                      description: "Maximum number of the pool's nodes that are away at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies. Default: no limit."
+                      description: "Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable` still applies. Default: no limit."
                       type: object
                       additionalProperties:
                         minimum: 1
@@ -514,7 +514,7 @@ spec:
                     failureBudget:
                       minimum: 0
                       maximum: 9007199254740991
-                      description: "No node starts while more than this many have failed. Default: no limit. Deprecated. Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
+                      description: "No update starts while more than this many nodes have failed. Default: no limit. Deprecated. Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage. The value is a whole number or a percentage such as 25%. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^\d{1,9}%$
@@ -527,7 +527,7 @@ spec:
                       enum:
                         - gep
                         - shipped
-                      description: "How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `gep`."
+                      description: "Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Default: `gep`."
                       type: string
                     owner:
                       description: Not allowed in an InPlacePool.
@@ -539,7 +539,7 @@ spec:
                       type: boolean
                     drainDespiteImpossibleBudgets:
                       maxItems: 100
-                      description: "Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin. Default: `false`. The value is true, false or a list of at most 100 disruption budgets as namespace/name."
+                      description: "Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field only lets such drains begin. Default: `false`. The value is true, false or a list of at most 100 disruption budgets as namespace/name."
                       x-kubernetes-preserve-unknown-fields: true
                       minLength: 1
                       maxLength: 0
@@ -569,7 +569,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     drainTimeout:
-                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`. The value is a duration such as 90s, 1h30m or 2d."
+                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted. Default: `2h`. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -581,7 +581,7 @@ spec:
                         - give-back
                         - wait
                         - force
-                      description: "What happens at the drain timeout: the node returns to service without its update, the drain goes on, or the remaining pods are deleted whatever protects them. Default: `give-back`, but see `drainTimeout`."
+                      description: "What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Default: `give-back`, but see `drainTimeout`."
                       type: string
                     drainPodSelector:
                       description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: all."
@@ -647,23 +647,23 @@ spec:
                   description: The generation that this status describes. It is -1 until a controller has seen the pool.
                   type: integer
                 nodes:
-                  description: Nodes in the pool.
+                  description: Number of nodes in the pool.
                   type: integer
                 updatedNodes:
-                  description: Nodes that are up to date, and on which no update runs or has failed.
+                  description: Number of nodes that are up to date, and on which no update runs or has failed.
                   type: integer
                 updatingNodes:
-                  description: Nodes that are being drained or updated, or have not yet recovered from their update.
+                  description: Number of nodes that are being drained or updated, or have not yet recovered from their update.
                   type: integer
                 failedNodes:
-                  description: Nodes whose update failed or is overdue, or that have not recovered from it in time.
+                  description: Number of nodes whose update failed or is overdue, or that have not recovered from it in time.
                   type: integer
                 pendingKubernetesVersion:
-                  description: The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless the annotation `inplace.gardener.cloud/force-kubernetes-version` names it.
+                  description: The Kubernetes version of a rollout that has begun on a node and is not complete. Another version is refused unless the annotation `inplace.gardener.cloud/force-kubernetes-version` names it.
                   type: string
                   maxLength: 64
                 conditions:
-                  description: "`Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others follow kstatus."
+                  description: "`Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others are for Helm and Flux."
                   type: array
                   items:
                     description: A condition of an InPlacePool.
@@ -674,14 +674,14 @@ spec:
                         type: string
                         maxLength: 316
                       status:
-                        description: Whether it holds.
+                        description: Whether the condition is true.
                         type: string
                         enum:
                           - "True"
                           - "False"
                           - Unknown
                       observedGeneration:
-                        description: The generation that it describes.
+                        description: The generation of the pool that the condition describes.
                         type: integer
                       lastTransitionTime:
                         description: When `status` last changed.
@@ -706,7 +706,7 @@ spec:
                   x-kubernetes-list-map-keys:
                     - type
                 record:
-                  description: The controller's record of slots, canaries and baselines. Do not edit it.
+                  description: The stored state of the rollout, in an internal format. Do not edit it.
                   type: string
                   maxLength: 262144
               default:

@@ -23,7 +23,7 @@ export async function reportStaleness(
   { log, metrics, clock }: Reporting,
   signal: AbortSignal,
 ): Promise<void> {
-  const gauge = metrics?.gauge('gardener_inplace_cache_stale', '1 while a cache does not follow the API server.', ['name']);
+  const gauge = metrics?.gauge('gardener_inplace_cache_stale', '1 while a cache of the webhook is out of date.', ['name']);
   const states = [...caches].map(([name, cache]) => ({ name, cache, isStale: false, contrary: 0 }));
   for (const [name, cache] of caches) metrics?.informer(name, cache);
   while (!signal.aborted) {

@@ -4,158 +4,206 @@
  * @source machine-controller-manager and gardener-node-agent; GEP-0031
  */
 export const marks = {
-  /** Both vocabularies: node label; the node is to be updated. Presence counts, whatever the value. */
+  /** Node label, set by the controller. The node needs an update. The value does not matter. */
   candidate: 'node.machine.sapcloud.io/candidate-for-update',
-  /** Both vocabularies: node label; the node's turn has come, set by the controller or by a person. Presence counts: `false` selects too. */
+  /**
+   * Node label, set by you or the controller. Selects the node for its update, as `kubectl inplace select` does in a manual pool. Any
+   * value selects the node, even `false`.
+   */
   selected: 'node.machine.sapcloud.io/selected-for-update',
-  /** Shipped vocabulary: node label, `successful` or `failed`. */
+  /** Node label, set by the node agent or the controller. The result of the update: `successful` or `failed`. Vocabulary: `shipped`. */
   updateResult: 'node.machine.sapcloud.io/update-result',
-  /** Shipped vocabulary: node annotation, text. */
+  /** Node annotation, set by the node agent or the controller. Why the update failed. Vocabulary: `shipped`. */
   updateFailedReason: 'node.machine.sapcloud.io/update-failed-reason',
-  /** Shipped vocabulary: type of the node condition. */
+  /**
+   * Node condition, set by the controller. Its reason shows the phase of the update. `ReadyForUpdate` lets the agent start. Vocabulary:
+   * `shipped`.
+   */
   inPlaceCondition: 'InPlaceUpdate',
-  /** GEP-0031 vocabulary: node label; the node is drained and the agent may begin. */
+  /** Node label, set by the controller. The node is drained, and the agent may start. Vocabulary: `gep`. */
   readyForUpdate: 'node.machine.sapcloud.io/ready-for-update',
-  /** Second spelling in GEP-0031; read, never written. */
+  /** Node label, set by other implementations of GEP-0031. A second spelling of `ready-for-update`, which this project only reads. */
   readyToUpdate: 'node.machine.sapcloud.io/ready-to-update',
-  /** GEP-0031 vocabulary: node label; the agent is done. */
+  /** Node label, set by the node agent. The update succeeded. Vocabulary: `gep`. */
   updateSuccessful: 'node.machine.sapcloud.io/update-successful',
-  /** GEP-0031 vocabulary: node label; the agent gave up. */
+  /** Node label, set by the node agent or the controller. The update failed. Vocabulary: `gep`. */
   updateFailed: 'node.machine.sapcloud.io/update-failed',
-  /** GEP-0031 vocabulary: node annotation, text. */
+  /** Node annotation, set by the node agent or the controller. Why the update failed. Vocabulary: `gep`. */
   updateFailureMessage: 'node.machine.sapcloud.io/update-failure-message',
-  /** Machine label: node of the machine. */
+  /** Machine label, set by Gardener. The name of the machine's Node. */
   machineNode: 'node',
-  /** Node label: machine of the node. */
+  /** Node label, set by Gardener. The name of the node's Machine. */
   nodeMachineName: 'node.gardener.cloud/machine-name',
-  /** Label of MachineSets and machines: tells the sets of a deployment apart. */
+  /** MachineSet and Machine label, set by the controller. Tells the MachineSets of a MachineDeployment apart. */
   templateHash: 'machine-template-hash',
-  /** MachineSet label; presence stops the set from creating machines. */
+  /** MachineSet label, set by the controller. The MachineSet creates no machines. The value does not matter. */
   scaleUpDisabled: 'node.machine.sapcloud.io/scale-up-disabled',
-  /** MachineSet label, value `True`: stops creation while more machines exist than should. */
+  /** MachineSet label, set by Gardener. `True` stops the creation of machines while too many exist. */
   freeze: 'freeze',
-  /** Machine label, value `True`: the next drain deletes pods instead of evicting them. */
+  /** Machine label, set by you. With `True`, the next drain deletes pods instead of evicting them. */
   forceDrain: 'force-drain',
-  /** Machine or node annotation: `now`, `when-failed` or `auto-preserved` keep a machine for inspection; `false` forbids that. */
+  /**
+   * Machine or Node annotation, set by you or Gardener. `now`, `when-failed` and `auto-preserved` keep a machine for inspection. `false`
+   * forbids that.
+   */
   preserve: 'node.machine.sapcloud.io/preserve',
-  /** Machine annotation, default 3: lower goes first when a set shrinks. */
+  /** Machine annotation, set by Gardener. When a MachineSet shrinks, machines with a lower number are deleted first. Default: 3. */
   machinePriority: 'machinepriority.machine.sapcloud.io',
-  /** MachineDeployment annotation of the cluster autoscaler: machines to delete, `<machine>~<time>`, separated by commas; `replicas` leaves them out. */
+  /**
+   * MachineDeployment annotation, set by the cluster autoscaler. The machines to delete, as `<machine>~<time>`, separated by commas.
+   * `replicas` does not count them.
+   */
   triggerDeletion: 'node.machine.sapcloud.io/trigger-deletion-by-mcm',
-  /** MachineSet and MachineDeployment annotation: number of the template, counting up. */
+  /** MachineSet and MachineDeployment annotation, set by the controller. The number of the machine template, counting up. */
   revision: 'deployment.kubernetes.io/revision',
-  /** MachineSet annotation: earlier revisions of the same template. */
+  /** MachineSet annotation, set by the controller. Earlier revisions that had the same template. */
   revisionHistory: 'deployment.kubernetes.io/revision-history',
-  /** MachineSet annotation: replicas of the deployment when the set was last sized. */
+  /** MachineSet annotation, set by the controller. The replicas of the MachineDeployment when the MachineSet was last scaled. */
   desiredReplicas: 'deployment.kubernetes.io/desired-replicas',
-  /** MachineSet annotation: desired replicas plus surge; for in-place updates without surge. */
+  /** MachineSet annotation, set by the controller. The desired replicas plus the surge. In-place updates add no surge. */
   maxReplicas: 'deployment.kubernetes.io/max-replicas',
-  /** Node annotation, value `true`: the autoscaler leaves the node alone. */
+  /** Node annotation, set by the controller. `true` keeps the cluster autoscaler from removing the node. */
   autoscalerScaleDownDisabled: 'cluster-autoscaler.kubernetes.io/scale-down-disabled',
-  /** Node annotation, value `true`: the controller set the one above, so it may remove it. */
+  /** Node annotation, set by the controller. `true` means that the controller added `scale-down-disabled`, and may remove it. */
   autoscalerScaleDownDisabledByUs: 'cluster-autoscaler.kubernetes.io/scale-down-disabled-by-mcm',
-  /** Taint, `NoSchedule`: set after an update, removed by another component once DaemonSets run again. */
+  /**
+   * Node taint, set by the controller. `NoSchedule` after an update, with `taintAfterUpdate`. Another component removes the taint once
+   * critical DaemonSets run.
+   */
   criticalComponentsTaint: 'node.gardener.cloud/critical-components-not-ready',
-  /** Taint, `PreferNoSchedule`, on nodes of old sets; also the MachineSet annotation that says they got it. */
+  /**
+   * Node taint and MachineSet annotation, set by the controller. `PreferNoSchedule` steers pods away from outdated nodes. The annotation
+   * says that the set's nodes have the taint.
+   */
   preferNoSchedule: 'deployment.machine.sapcloud.io/prefer-no-schedule',
-  /** Label of nodes, MachineDeployments and Secrets: the pool. */
+  /** Node, MachineDeployment and Secret label, set by Gardener. The name of the Shoot's worker pool. */
   pool: 'worker.gardener.cloud/pool',
-  /** Machine label of pools that are updated in place: the Worker resource. */
+  /** Machine label, set by Gardener. The name of the Worker resource, in pools that are updated in place. */
   workerName: 'worker.gardener.cloud/name',
-  /** Node label: the Secret that the node's agent follows. */
+  /** Node label, set by Gardener. The Secret with the OperatingSystemConfig that the node's agent applies. */
   nodeAgentSecretName: 'worker.gardener.cloud/gardener-node-agent-secret-name',
-  /** Node label. */
+  /** Node label, set by the node agent. The Kubernetes version of the node, in a Shoot's pool. */
   kubernetesVersion: 'worker.gardener.cloud/kubernetes-version',
-  /** Node annotation: checksum of the OperatingSystemConfig that was applied. */
+  /** Node annotation, set by the node agent. The checksum of the OperatingSystemConfig that was applied. */
   appliedChecksum: 'checksum/cloud-config-data',
-  /** Secret annotation: checksum of `osc.yaml`. */
+  /** Secret annotation, set by Gardener. The checksum of `osc.yaml`. */
   secretChecksum: 'checksum/data-script',
-  /** Secret annotation, value `true`: agents of the pool apply changes one after another. */
+  /** Secret annotation, set by Gardener. With `true`, the agents of the pool apply changes one after another. */
   serialReconciliation: 'reconciliation.osc.node-agent.gardener.cloud/serial',
-  /** Node annotation: how long the agent waits before it applies a changed Secret. */
+  /** Node annotation, set by Gardener. How long the agent waits before it applies a changed Secret. */
   reconciliationDelay: 'node-agent.gardener.cloud/reconciliation-delay',
-  /** Shipped vocabulary: node annotation; the OS version whose update command was started. */
+  /** Node annotation, set by the node agent. The OS version whose update command was started. Vocabulary: `shipped`. */
   updatingOsVersion: 'node-agent.gardener.cloud/updating-operating-system-version',
-  /** Node label. */
+  /** Node label, set by the cloud provider. The node's zone, which the policy's `order` uses. */
   zone: 'topology.kubernetes.io/zone',
-  /** Node label; presence counts. At most one such node is away at a time. */
+  /** Node label, set by the cluster's installer. Nodes with this label are updated one at a time. The value does not matter. */
   controlPlane: 'node-role.kubernetes.io/control-plane',
-  /** Node label; presence counts. Load balancers send no traffic to the node. It is ours if its value is `gardener-inplace`. */
+  /**
+   * Node label, set by the controller. Takes the node out of load balancers, with `loadBalancerDelay`. The controller removes the label
+   * only if its value is `gardener-inplace`.
+   */
   excludeFromLoadBalancers: 'node.kubernetes.io/exclude-from-external-load-balancers',
-  // Ours, beyond both vocabularies: node annotations unless said otherwise.
-  /** Who cordoned the node: only a cordon of ours is undone by us. */
+  // Beyond both vocabularies.
+  /** Node annotation, set by the controller. Who cordoned the node. The controller undoes only its own cordons. */
   cordonOwner: 'inplace.gardener.cloud/cordoned-by',
-  /** The template that the node is being updated to. */
+  /** Node annotation, set by the controller. Identifies what the node is being updated to. */
   target: 'inplace.gardener.cloud/target',
-  /** When the node was selected, RFC 3339. */
+  /** Node annotation, set by the controller. When the node was selected, in RFC 3339. */
   selectedSince: 'inplace.gardener.cloud/selected-since',
-  /** What the autoscaler annotation was before, to be put back. */
+  /** Node annotation, set by the controller. The previous value of `scale-down-disabled`, to restore after the update. */
   autoscalerPrevious: 'inplace.gardener.cloud/autoscaler-previous',
   /**
-   * Which claim the ready mark belongs to: `<target>@<since>`. A ready mark of another claim is stale. GEP-0031 vocabulary: also on the
-   * Machine, written before the mark, so that what was decided on the machine earlier comes too late.
+   * Node annotation, set by the controller. The update that the agent may start, as `<target>@<since>`. A ready label or condition from
+   * another update is stale. With the vocabulary `gep`, the Machine gets the annotation first, so that writes based on an older Machine
+   * fail.
    */
   readyFor: 'inplace.gardener.cloud/ready-for',
-  /** When the ready mark was written, RFC 3339: starts the clock of the update deadline. */
+  /** Node annotation, set by the controller. When the agent was allowed to start, in RFC 3339. The update timeout counts from then. */
   readySince: 'inplace.gardener.cloud/ready-since',
-  /** The agent's record of its current or last attempt, as JSON. */
+  /** Node annotation, set by the node agent. The current or last attempt to update the node, as JSON. */
   attempt: 'inplace.gardener.cloud/attempt',
-  /** Left behind by the last slot, updated or given up: `<target>@<since>`. A record entry of that slot is over. */
+  /** Node annotation, set by the controller. The last update that finished or was canceled, as `<target>@<since>`. */
   lastUpdate: 'inplace.gardener.cloud/last-update',
-  /** On a node without a Machine: the target that its last update reached. */
+  /** Node annotation, set by the controller. The target that the last update reached, on a node without a Machine. */
   reachedTarget: 'inplace.gardener.cloud/reached-target',
-  /** How often in a row a success was reported for another target than the claimed one. */
+  /** Node annotation, set by the controller. How many times in a row the agent reported success for the wrong target. */
   rejectedResults: 'inplace.gardener.cloud/rejected-results',
-  /** When a node was given back because its pods could not leave, and why: an RFC 3339 time, a blank, the reason. */
+  /** Node annotation, set by the controller. When and why a drain was canceled: an RFC 3339 time, a space and the reason. */
   drainRefused: 'inplace.gardener.cloud/drain-refused',
-  /** How far a slow drain has come and what holds it up, as JSON. Opaque. */
+  /** Node annotation, set by the controller. The progress of a slow drain and what blocks it, in an internal JSON format. */
   drain: 'inplace.gardener.cloud/drain',
   /**
-   * Lets a control plane node reboot only while the others are healthy. The order comes with `ask`. Before it reboots, the agent writes
-   * `asked` and waits. The controller answers `seen TIME`, and then `agreed`. Without the annotation, the agent does not wait.
+   * Node annotation, set by the node agent or the controller. Lets a control plane node reboot only while the others are healthy. The
+   * controller writes `ask`, the agent writes `asked` and waits, and the controller answers `seen TIME` and then `agreed`. Without the
+   * annotation, the agent does not wait.
    */
   reboot: 'inplace.gardener.cloud/reboot',
-  /** Set by a person. `true`: the node may be updated although it is one of only two etcd members, so that etcd stops meanwhile. */
+  /**
+   * Node annotation, set by you. `true` allows the update of a node that is one of only two etcd members. etcd is down during that update.
+   */
   acceptEtcdOutage: 'inplace.gardener.cloud/accept-etcd-outage',
-  /** Until when the drain waits for the node to leave its load balancers, RFC 3339. */
+  /** Node annotation, set by the controller. Until when the drain waits for the node to leave its load balancers, in RFC 3339. */
   drainNotBefore: 'inplace.gardener.cloud/drain-not-before',
-  /** Since when a node of a pool without Machines has been waiting for its update, RFC 3339. */
+  /** Node annotation, set by the controller. Since when a node without a Machine has been waiting for its update, in RFC 3339. */
   waitingSince: 'inplace.gardener.cloud/waiting-since',
-  /** Names the InPlacePool whose update has left the node ill. It outlasts the pool, for one that is created again. */
+  /**
+   * Node annotation, set by the controller. The InPlacePool whose update left the node unhealthy. The annotation stays when the pool is
+   * deleted, in case the pool is created again.
+   */
   ill: 'inplace.gardener.cloud/ill',
-  /** gardenlet, in pools that it updates by itself: the node's agent asks to be drained. Nodes with this or the next one are gardenlet's. */
+  /** Node annotation, set by Gardener. The node's agent asks gardenlet for a drain. This project leaves such nodes to gardenlet. */
   gardenletNeedsDrain: 'in-place-update.node-agent.gardener.cloud/needs-drain',
-  /** gardenlet: since when it drains the node, RFC 3339. */
+  /** Node annotation, set by Gardener. When gardenlet began to drain the node, in RFC 3339. This project leaves such nodes to gardenlet. */
   gardenletDrainStart: 'in-place-update.node-agent.gardener.cloud/drain-start-time',
-  /** Taint, `NoSchedule`: the node takes no new pods while its jobs finish before the drain. The value names who has set it. */
+  /**
+   * Node taint, set by the controller. `NoSchedule` keeps new pods off the node while its jobs finish before the drain. The value names
+   * who set the taint.
+   */
   closed: 'inplace.gardener.cloud/closed',
-  /** Keys of the taints that the node had when it was selected, with commas between them. */
+  /** Node annotation, set by the controller. The keys of the taints that the node had when it was selected, separated by commas. */
   taintsBefore: 'inplace.gardener.cloud/taints-before',
-  /** Human-readable note on what the agent defers until the node is drained, or why it cannot apply a config. */
+  /** Node annotation, set by the node agent. Says in words which changes wait for the drain, or why a config cannot be applied. */
   heldBack: 'inplace.gardener.cloud/held-back',
-  /** Whether the agent has fetched what the held-back config needs, or why not, as JSON. */
+  /** Node annotation, set by the node agent. Whether the agent has downloaded what the update needs, or why not, as JSON. */
   staging: 'inplace.gardener.cloud/staging',
-  /** A rollout asks the agent to stage a config at once, including its operating system. JSON with the rollout's owner. */
+  /**
+   * Node annotation, set by the controller. Asks the agent to download what the update needs at once, including the operating system. The
+   * value is JSON with the rollout's owner.
+   */
   stagingRequest: 'inplace.gardener.cloud/staging-request',
-  /** Beside `selected`, on a node with several manual InPlacePools: the one that is meant. Without it, any may take the node. */
+  /**
+   * Node annotation, set by you. If a selected node is in several manual InPlacePools, names the pool that is meant, as `kubectl inplace
+   * select --pool` does. Without the annotation, any of the pools may update the node.
+   */
   selectedFor: 'inplace.gardener.cloud/selected-for',
-  /** Set by a person. `always`: the agent stages the operating system without a request. `never`: it stages nothing. */
+  /**
+   * Node annotation, set by you. With `always`, the agent of a Shoot's node downloads a new operating system without waiting for the
+   * rollout. With `never`, the agent downloads nothing before the drain.
+   */
   stagingMode: 'inplace.gardener.cloud/staging-mode',
-  /** The last answer of an InPlacePool's `upToDate`, as JSON. */
+  /** Node annotation, set by the node agent. The last result of an InPlacePool's `upToDate` command, as JSON. */
   hostReport: 'inplace.gardener.cloud/host-report',
-  /** On an InPlacePool: a Kubernetes version that may replace the pending one before that rollout is complete. */
+  /**
+   * InPlacePool annotation, set by you. Allows you to change `kubernetesVersion` to this version before the running rollout is complete.
+   */
   forceVersion: 'inplace.gardener.cloud/force-kubernetes-version',
-  /** What keeps the node's agent from doing its work. Removed when the problems are over. */
+  /** Node annotation, set by the node agent. What keeps the agent from working. Removed when the problems are over. */
   agentProblems: 'inplace.gardener.cloud/agent-problems',
-  /** On the MachineSet: when machines were moved to it last, RFC 3339. */
+  /** MachineSet annotation, set by the controller. When machines were last moved to the MachineSet, in RFC 3339. */
   lastMove: 'inplace.gardener.cloud/last-move',
-  /** On the MachineSet: when its template became the desired one, and what agents followed then: `<revision> <RFC 3339> <checksum>`. */
+  /**
+   * MachineSet annotation, set by the controller. When the set's template became the desired template, and which config the agents had
+   * then: `<revision> <RFC 3339> <checksum>`.
+   */
   wantedSince: 'inplace.gardener.cloud/wanted-since',
-  /** On the MachineDeployment: who is selected (architecture: the pool record). */
+  /** MachineDeployment annotation, set by the controller. The stored state of the rollout, such as the selected nodes. */
   poolRecord: 'inplace.gardener.cloud/pool-record',
-  /** On the Lease of a pool under `runNodeRollout`: a label to find it by, and an annotation that describes the pool, as JSON. */
+  /**
+   * Lease label and annotation, set by `runNodeRollout`. The label lets the plugin find the pool. The annotation describes the pool, as
+   * JSON.
+   */
   nodesPool: 'inplace.gardener.cloud/nodes-pool',
-  /** On that Lease: `true` pauses the pool. */
+  /** Lease annotation, set by you. `true` pauses a pool under `runNodeRollout`, as `kubectl inplace pause` does. */
   paused: 'inplace.gardener.cloud/paused',
 } as const;
 
@@ -174,12 +222,15 @@ export type InPlaceReason = (typeof inPlaceReasons)[number];
 
 /** Annotations on a Shoot. */
 export const operations = {
-  /** At once; entries are separated by `;`. */
+  /**
+   * Shoot annotation, set by you. Operations that Gardener runs at once, separated by `;`. The operation `force-in-place-update`, as the
+   * whole value, allows a change to a pool whose update is pending.
+   */
   annotation: 'gardener.cloud/operation',
-  /** In the next maintenance window. */
+  /** Shoot annotation, set by you. Operations that Gardener runs in the next maintenance window. */
   maintenanceAnnotation: 'maintenance.gardener.cloud/operation',
   /** Operation that lifts the lock on pools whose update is pending; counts only when it is the whole annotation (V-SHOOT-18). */
   force: 'force-in-place-update',
-  /** GEP-0031 spelling of force, with the value `true`. */
+  /** Shoot annotation, set by you. With `true`, the same as the operation `force-in-place-update`. Vocabulary: `gep`. */
   gepForceAnnotation: 'shoot.gardener.cloud/force-in-place-update',
 } as const;

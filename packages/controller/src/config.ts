@@ -24,14 +24,14 @@ export interface ControllerConfig {
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
   /** Port of /healthz, /readyz and /metrics. Default: 8081. */
   readonly probePort?: number;
-  /** Turn it off only if no second process can ever run. Default: true. */
+  /** Elect one active replica. Turn this off only if no second process can ever run. Default: true. */
   readonly leaderElection?: boolean;
 }
 
 const { string, boolean, label, port, logLevel, object } = configTypes;
 
 export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSchema>> = {
-  namespace: label("Namespace of the MachineDeployments. With inPlacePools, the controller's own."),
+  namespace: label("Namespace of the MachineDeployments. With `inPlacePools`, the controller's own namespace."),
   inPlacePools: boolean("Run the cluster's InPlacePools instead of MachineDeployments. Default: false."),
   kubeconfig: string("Path of a kubeconfig. Default: as kubectl, then the pod's service account."),
   targetKubeconfig: string('Path of the kubeconfig for the cluster with the nodes. Default: the same cluster.'),
@@ -42,7 +42,7 @@ export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSch
   ),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
   probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP. Default: 8081.'),
-  leaderElection: boolean('Turn it off only if no second process can ever run. Default: true.'),
+  leaderElection: boolean('Elect one active replica. Turn this off only if no second process can ever run. Default: true.'),
   // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same verdict in the same words.
   policy: { type: 'object', description: 'How and when nodes are updated.' },
 };

@@ -98,14 +98,14 @@ spec:
          "properties":{
          "providerTypes":{"description":"Infrastructure providers of the seeds. Default: the profile's own.","type":"array",
          "items":{"type":"string"},"nullable":true},
-         "matchLabels":{"description":"Labels that all must be there, with these values.","type":"object",
+         "matchLabels":{"description":"Labels that an object must have, with these values.","type":"object",
          "additionalProperties":{"type":"string"},"nullable":true},
-         "matchExpressions":{"description":"Requirements that all must hold.","type":"array",
+         "matchExpressions":{"description":"Requirements that must all be met.","type":"array",
          "items":{"type":"object",
          "properties":{
          "key":{"description":"Key of the label.","type":"string"},
          "operator":{"description":"How the label is compared. `NotIn` and `DoesNotExist` match an absent label.","type":"string","enum":["In","NotIn","Exists","DoesNotExist"]},
-         "values":{"description":"For `In` and `NotIn`, of which there is at least one; absent otherwise.","type":"array",
+         "values":{"description":"At least one value for `In` and `NotIn`. Other operators take none.","type":"array",
          "items":{"type":"string"},"nullable":true}},"required":["key","operator"]},"nullable":true}},"nullable":true},
          "providerConfig":{"description":"The provider extension's own section.","x-kubernetes-preserve-unknown-fields":true},
          "bastion":{"description":"Passed through.","x-kubernetes-preserve-unknown-fields":true},

@@ -1,9 +1,9 @@
 import type { DurationString, Integer, KubernetesObject, LabelSelector, Timestamp } from './meta.js';
 
-/** Nodes without a Machine that are updated in place by commands on their hosts. The right to write it means root on its nodes. */
+/** A group of nodes that are updated in place by commands on their hosts. Anyone who may write it can run commands as root there. */
 export interface InPlacePool extends KubernetesObject<'inplace.gardener.cloud/v1alpha1', 'InPlacePool'> {
   /**
-   * Which nodes, what they are to run, and how they get there. Commands are a program and its arguments, run as root without a shell.
+   * The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell.
    * Every node can read the spec, so it must hold no secrets.
    */
   readonly spec: InPlacePoolSpec;
@@ -18,27 +18,27 @@ export interface InPlacePoolSpec {
    * them updates it, one at a time, unless they name different Kubernetes versions.
    */
   readonly nodeSelector: LabelSelector;
-  /** What the nodes are to run. Commands get it in the environment variable `TARGET`. */
+  /** The version that the nodes should run, in any format. Commands get it in the environment variable `TARGET`. */
   readonly target?: string;
-  /** The kubelet version after the update, such as `1.34.3`. It turns on the version rules. Commands get it in `KUBERNETES_VERSION`. */
+  /** The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands get it in `KUBERNETES_VERSION`. */
   readonly kubernetesVersion?: string;
-  /** Asks whether the node is up to date. Exit code 0 means yes, 1 means no, and anything else is a problem. It must change nothing. */
+  /** Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing. */
   readonly upToDate: readonly string[];
-  /** Fetches what the update needs, before the node is cordoned. It must be safe to repeat. */
+  /** Command that downloads what the update needs, before the node is cordoned. It must be safe to repeat. */
   readonly prepare?: readonly string[];
-  /** Updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`. */
+  /** Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`. */
   readonly apply?: readonly string[];
   /** Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` or `/run/reboot-needed` exists. Default: `Never`. */
   readonly reboot?: 'Never' | 'IfRequired' | 'Always';
   /** How often each node runs `upToDate`, from `10s` to `12h`. Default: `5m`. */
   readonly interval?: DurationString;
-  /** Who selects the next node: the controller, or a person. Default: `Auto`. */
+  /** Who selects the next node: the controller (`Auto`) or you (`Manual`). Default: `Auto`. */
   readonly orchestrationType?: 'Auto' | 'Manual';
-  /** No further node starts, and updates that have begun finish. Default: false. */
+  /** If true, no further update starts. Updates that have begun still finish. Default: false. */
   readonly paused?: boolean;
-  /** Names of the pools that go first. No node starts until they are complete. */
+  /** Names of the pools that are updated first. This pool starts no update until those pools are complete. */
   readonly after?: readonly string[];
-  /** The limit and the rollout policy, with the keys of a policy file. Default: one node at a time, and no limit in a manual pool. */
+  /** When nodes are updated, how many at once, and with which checks. Default: one node at a time, and no limit in a manual pool. */
   readonly policy?: Readonly<Record<string, unknown>>;
 }
 
@@ -46,22 +46,22 @@ export interface InPlacePoolSpec {
 export interface InPlacePoolStatus {
   /** The generation that this status describes. It is -1 until a controller has seen the pool. */
   readonly observedGeneration?: Integer;
-  /** Nodes in the pool. */
+  /** Number of nodes in the pool. */
   readonly nodes?: Integer;
-  /** Nodes that are up to date, and on which no update runs or has failed. */
+  /** Number of nodes that are up to date, and on which no update runs or has failed. */
   readonly updatedNodes?: Integer;
-  /** Nodes that are being drained or updated, or have not yet recovered from their update. */
+  /** Number of nodes that are being drained or updated, or have not yet recovered from their update. */
   readonly updatingNodes?: Integer;
-  /** Nodes whose update failed or is overdue, or that have not recovered from it in time. */
+  /** Number of nodes whose update failed or is overdue, or that have not recovered from it in time. */
   readonly failedNodes?: Integer;
   /**
-   * The Kubernetes version of a rollout that has touched a node and is not complete. Another version is refused unless the annotation
+   * The Kubernetes version of a rollout that has begun on a node and is not complete. Another version is refused unless the annotation
    * `inplace.gardener.cloud/force-kubernetes-version` names it.
    */
   readonly pendingKubernetesVersion?: string;
-  /** `Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others follow kstatus. */
+  /** `Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others are for Helm and Flux. */
   readonly conditions?: readonly InPlacePoolCondition[];
-  /** The controller's record of slots, canaries and baselines. Do not edit it. */
+  /** The stored state of the rollout, in an internal format. Do not edit it. */
   readonly record?: string;
 }
 
@@ -69,9 +69,9 @@ export interface InPlacePoolStatus {
 export interface InPlacePoolCondition {
   /** `Complete`, `Blocked`, `Ready`, `Reconciling` or `Stalled`. */
   readonly type: string;
-  /** Whether it holds. */
+  /** Whether the condition is true. */
   readonly status: 'True' | 'False' | 'Unknown';
-  /** The generation that it describes. */
+  /** The generation of the pool that the condition describes. */
   readonly observedGeneration?: Integer;
   /** When `status` last changed. */
   readonly lastTransitionTime: Timestamp;

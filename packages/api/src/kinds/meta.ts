@@ -122,15 +122,15 @@ export interface Condition {
 
 /** Selects by labels; both parts must hold. An empty selector selects everything. */
 export interface LabelSelector {
-  /** Labels that all must be there, with these values. */
+  /** Labels that an object must have, with these values. */
   readonly matchLabels?: StringMap;
-  /** Requirements that all must hold. */
+  /** Requirements that must all be met. */
   readonly matchExpressions?: readonly {
     /** Key of the label. */
     readonly key: string;
     /** How the label is compared. `NotIn` and `DoesNotExist` match an absent label. */
     readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist';
-    /** For `In` and `NotIn`, of which there is at least one; absent otherwise. */
+    /** At least one value for `In` and `NotIn`. Other operators take none. */
     readonly values?: readonly string[];
   }[];
 }

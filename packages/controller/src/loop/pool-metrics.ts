@@ -41,17 +41,26 @@ function sampleOf({ name, state, reason, isIll }: NodeStatus): readonly Sample[]
 }
 
 export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
-  const decisions = metrics.counter('gardener_inplace_decisions_total', 'Decisions carried out.', ['decision']);
-  const calls = metrics.counter('gardener_inplace_calls_total', 'Calls of checks and hooks.', ['pool', 'kind', 'name', 'result']);
+  const decisions = metrics.counter(
+    'gardener_inplace_decisions_total',
+    'Steps of rollouts that were carried out, such as the release of a node.',
+    ['decision'],
+  );
+  const calls = metrics.counter('gardener_inplace_calls_total', 'Calls of checks and hooks, by success or failure.', [
+    'pool',
+    'kind',
+    'name',
+    'result',
+  ]);
   const gauge = (name: string, help: string, ...labels: string[]) => createPoolGauge(metrics, name, help, labels);
   const gauges = {
-    phases: gauge('gardener_inplace_nodes', 'Nodes by pool and phase of their update.', 'phase'),
-    state: gauge('gardener_inplace_rollout_state', "1 for the state of a pool's rollout, else 0.", 'state'),
-    needsPerson: gauge('gardener_inplace_rollout_needs_person', '1 while a pool needs a person, else 0.'),
-    progress: gauge('gardener_inplace_pool_nodes', 'Nodes of a pool that are waiting, updating, failed or done.', 'state'),
-    blocker: gauge('gardener_inplace_pool_blocker', '1 for the reason why a pool starts no further node, or is not done.', 'reason'),
-    problem: gauge('gardener_inplace_pool_problem', '1 for the reason why a pool needs a person, and its node if any.', 'node', 'reason'),
-    nodes: gauge('gardener_inplace_node_reason', '1 for the reason of a node that is unavailable or ill.', 'node', 'state', 'reason'),
+    phases: gauge('gardener_inplace_nodes', 'Number of nodes in each phase of an update.', 'phase'),
+    state: gauge('gardener_inplace_rollout_state', "1 for the current state of a pool's rollout, 0 for the other states.", 'state'),
+    needsPerson: gauge('gardener_inplace_rollout_needs_person', '1 while a pool needs manual action, otherwise 0.'),
+    progress: gauge('gardener_inplace_pool_nodes', 'Number of nodes that are waiting, updating, failed or done.', 'state'),
+    blocker: gauge('gardener_inplace_pool_blocker', 'Why a pool starts no further update, or is not done.', 'reason'),
+    problem: gauge('gardener_inplace_pool_problem', 'Why a pool needs manual action, and on which node if any.', 'node', 'reason'),
+    nodes: gauge('gardener_inplace_node_reason', 'Why a node is unavailable or unhealthy.', 'node', 'state', 'reason'),
   };
 
   function setState(pool: string, current: PoolStatus['state'], problem: PoolStatus['needsPerson']): void {

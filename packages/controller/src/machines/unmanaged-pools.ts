@@ -19,8 +19,11 @@ export function createUnmanagedReporter(
   caches: Caches,
   { log, clock, recorder, metrics }: Reporters,
 ): (pool: string) => number | undefined {
-  const help = 'MachineDeployments that nothing scales, repairs or updates, because their strategy is not InPlaceUpdate.';
-  const gauge = metrics?.gauge('gardener_inplace_unmanaged_deployments', help, ['pool']);
+  const gauge = metrics?.gauge(
+    'gardener_inplace_unmanaged_deployments',
+    'MachineDeployments that nothing scales, repairs or updates, because their strategy is not InPlaceUpdate.',
+    ['pool'],
+  );
   const reported = new Map<string, { readonly uids: string; readonly at: number }>();
   return (pool) => {
     const deployments = caches.deployments.byIndex(index.pool, pool).filter(({ isManaged }) => !isManaged);

@@ -16,8 +16,9 @@ import { runNodePool } from './run.js';
 import { startUpdates, type Update } from './updates.js';
 import { describeError, warnOnStandardError } from './warnings.js';
 
+/** Lease annotation, set by `runNodeRollout`. The stored state of the rollout. */
 const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
-/** While a rollout runs, the nodes that are not back are stored beside the record. */
+/** Lease annotation, set by `runNodeRollout`. While a rollout runs, the nodes that are not back in service. */
 const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
 const resignMilliseconds = 5000;
 

@@ -4,13 +4,16 @@
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
-/** The record is opaque, so its target is stored beside it. */
+/** Lease annotation, set by `runNodeRollout`. The target that the stored state of the rollout belongs to. */
 export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
-/** The question of a replica that stands by. Its value is that replica's target. */
+/**
+ * Lease annotation, set by `runNodeRollout`. A standby replica with another target asks whether the active replica still runs. The value
+ * is the standby's target.
+ */
 export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
 /**
- * The target of the last question that was answered. A process that starts with it is a replaced replica that has restarted, so it stands
- * by. The replica in charge removes it when it stops.
+ * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica answered. A process that starts with
+ * this target is a replaced replica, so it stands by. The active replica removes the annotation when it stops.
  */
 export const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
 

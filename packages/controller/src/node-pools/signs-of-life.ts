@@ -50,7 +50,10 @@ const requestMilliseconds = 8000;
 /** Several renewals fit into this, however short the timeout of an update is. */
 const shortestSilenceMilliseconds = 20_000;
 
-const keyOf = (node: string): string => `inplace.gardener.cloud/update-${createHash('sha256').update(node).digest('hex').slice(0, 32)}`;
+/** Lease annotation, set by `runNodeRollout`. Followed by a hash of a node's name. Tells other replicas about that node's update. */
+const keyPrefix = 'inplace.gardener.cloud/update-';
+
+const keyOf = (node: string): string => `${keyPrefix}${createHash('sha256').update(node).digest('hex').slice(0, 32)}`;
 const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runningAt' in note;
 
 /** One that cannot be read may be that of a running call. */

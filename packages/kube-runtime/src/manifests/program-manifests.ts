@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto';
 import { labelsOf, type Manifest } from './access-manifests.js';
 
+/** Pod annotation, set by `kubectl inplace manifests`. The checksum of a program's configuration, so that a change restarts its pods. */
+const configChecksum = 'inplace.gardener.cloud/config';
+
 /** Options of `programManifests`. */
 export interface ProgramManifestOptions {
   /** Name of every object, and the value of the label `app.kubernetes.io/name`. */
@@ -77,7 +80,7 @@ function podTemplate(options: ProgramManifestOptions): object {
   // Programs read their configuration once, so a change has to replace the pods.
   const checksum = configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
   return {
-    metadata: { labels, ...(checksum && { annotations: { 'inplace.gardener.cloud/config': checksum } }) },
+    metadata: { labels, ...(checksum && { annotations: { [configChecksum]: checksum } }) },
     spec: {
       serviceAccountName: name,
       ...(options.toleratesCordon && { tolerations: drainTolerations }),

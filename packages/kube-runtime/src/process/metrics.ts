@@ -97,18 +97,18 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     'host',
   ]);
   const requestSeconds = histogramOf('rest_client_request_duration_seconds', 'Time until the response headers arrive.', ['method', 'host']);
-  const depth = gaugeOf('workqueue_depth', 'Keys waiting in the queue.', ['name']);
-  const adds = counterOf('workqueue_adds_total', 'Keys added.', ['name']);
-  const retries = counterOf('workqueue_retries_total', 'Keys added again after a failure.', ['name']);
-  const queueSeconds = histogramOf('workqueue_queue_duration_seconds', 'How long keys waited.', ['name']);
-  const workSeconds = histogramOf('workqueue_work_duration_seconds', 'How long keys were worked on.', ['name']);
+  const depth = gaugeOf('workqueue_depth', 'Items waiting in the work queue.', ['name']);
+  const adds = counterOf('workqueue_adds_total', 'Items added to the work queue.', ['name']);
+  const retries = counterOf('workqueue_retries_total', 'Items added again after a failure.', ['name']);
+  const queueSeconds = histogramOf('workqueue_queue_duration_seconds', 'How long items waited in the work queue.', ['name']);
+  const workSeconds = histogramOf('workqueue_work_duration_seconds', 'How long items were worked on.', ['name']);
   const reconciles = counterOf('controller_runtime_reconcile_total', 'Reconciles by result.', ['controller', 'result']);
   const reconcileErrors = counterOf('controller_runtime_reconcile_errors_total', 'Reconciles that failed.', ['controller']);
   const terminalErrors = counterOf('controller_runtime_terminal_reconcile_errors_total', 'Reconciles that failed with a terminal error.', [
     'controller',
   ]);
   const reconcileSeconds = histogramOf('controller_runtime_reconcile_time_seconds', 'Time of one reconcile.', ['controller']);
-  const leader = gaugeOf('leader_election_master_status', '1 while this process leads.', ['name']);
+  const leader = gaugeOf('leader_election_master_status', '1 on the active replica.', ['name']);
 
   const ages = new Map<string, () => readonly number[]>();
   const collected = (name: string, help: string, label: string, reduce: (ages: readonly number[]) => number) =>
@@ -137,8 +137,8 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
         for (const [informer, { health }] of informers) this.inc({ name: informer }, read(health()));
       },
     });
-  totalOf('reflector_lists_total', 'Lists started.', ({ totals }) => totals.lists);
-  totalOf('reflector_watches_total', 'Watches started.', ({ totals }) => totals.watches);
+  totalOf('reflector_lists_total', 'List requests that a cache has started.', ({ totals }) => totals.lists);
+  totalOf('reflector_watches_total', 'Watches that a cache has started.', ({ totals }) => totals.watches);
   totalOf('reflector_failures_total', 'Lists and watches that failed.', ({ totals }) => totals.failures);
   totalOf('reflector_missed_total', 'Changes that a watch missed and a periodic list found.', ({ totals }) => totals.missed);
   const stateOf = (name: string, help: string, read: (health: InformerHealth) => number) =>

@@ -60,7 +60,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     "Path of the agent's kubeconfig on the node. Set either this or `server`. With `inPlacePools`, /etc/kubernetes/kubelet.conf also finds the kubelet's file on k3s, RKE2, k0s and EKS.",
   ),
   server: serverUrl('URL of an API server that needs no credentials.'),
-  inPlacePools: boolean('Obey InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.'),
+  inPlacePools: boolean('Follow InPlacePools instead of an OperatingSystemConfig. Their commands run as root. Default: false.'),
   secretName: configTypes.name("Secret in kube-system with the pool's OperatingSystemConfig. Used until the Node's label names one."),
   apiServer: string('URL of the API server in kubeconfigs that the agent writes. Default: that of the replaced kubeconfig.'),
   clusterCA: string(`Path of the cluster's CA bundle on the node. Default: ${defaultSettings.clusterCA}.`),
@@ -82,9 +82,11 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     description: 'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
   },
   osStageCommand: command(
-    'Downloads an OS version, its last argument, before the drain. It must not change what the next boot runs. Default: none.',
+    'Downloads an OS version before the drain. The agent adds the version as the last argument. It must not change what the next boot runs. Default: none.',
   ),
-  commandPrefix: command("Put before the OS update command. `[systemd-run, --scope, --quiet]` lets it outlive the agent's unit."),
+  commandPrefix: command(
+    "A command that wraps the OS update command. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit.",
+  ),
   tokens: {
     type: 'array',
     description: "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
@@ -103,9 +105,9 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     },
   },
   timeouts: object('Time limits, each from 1ms to 596h. A plain number means seconds.', timeouts),
-  health: object('What the agent does beside applying configs.', {
+  health: object('Health checks and heartbeats of the agent.', {
     heartbeat: boolean('Renew the Lease gardener-node-agent-NODE in kube-system. Default: true.'),
-    units: boolean("Keep the Node's condition SystemdUnitsReady. Default: true."),
+    units: boolean('Report the Node condition SystemdUnitsReady. Default: true.'),
     supervision: boolean('Restart an unhealthy kubelet or containerd, and services on request. Default: true.'),
     interval: duration('Interval between checks. Default: 30s.'),
     restartAfter: duration('How long the kubelet or containerd may be unhealthy before it is restarted. Default: 1m.'),
@@ -113,9 +115,9 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
   probePort: port('Port of /healthz, /readyz and /metrics, in plain HTTP on all addresses. Default: no port is opened.'),
   root: string("Directory that holds the node's files. Default: /."),
-  systemctl: command('Replaces systemctl. Required if `root` is not /.'),
-  ctr: command('Replaces ctr, which extracts files from images.'),
-  containerd: command('Replaces containerd, which prints its version and default config. No default if `root` is not /.'),
+  systemctl: command('Command to run instead of systemctl. Required if `root` is not /.'),
+  ctr: command('Command to run instead of ctr, which extracts files from images.'),
+  containerd: command('Command to run instead of containerd, to print its version and default config. No default if `root` is not /.'),
   probeRegistries: boolean('Whether registry mirrors with a `readinessProbe` are probed. Default: only if `root` is /.'),
   kubeletHealthURL: serverUrl("The kubelet's health endpoint. Default: http://127.0.0.1:10248/healthz."),
   bootIdPath: string('File with the boot id. Default: that of the kernel, or run/boot-id if `root` is not /.'),

@@ -2,6 +2,10 @@ import { messageOf, UnitBusy } from '../problems/problem.js';
 import { currentNode, type Duty, type DutyContext } from './duty.js';
 import type { NodeState } from './node-state.js';
 
+/**
+ * Node annotation, set by you. The systemd services to restart on a Shoot's node, separated by commas. The agent restarts them outside an
+ * update, and removes the annotation.
+ */
 const annotation = 'worker.gardener.cloud/restart-systemd-services';
 /** Excludes the patterns that systemctl would expand. */
 const serviceName = /^[\w:.@-]{1,247}\.service$/u;

@@ -8,6 +8,7 @@ import { unitProblem } from '../problems/problem.js';
 import { currentNode, type Duty, type DutyContext, throwAll } from './duty.js';
 import type { NodeState } from './node-state.js';
 
+/** Node condition, set by the node agent. Whether the systemd units of the OperatingSystemConfig are healthy. */
 const type = 'SystemdUnitsReady';
 const stuckAfter = 5 * 60_000;
 

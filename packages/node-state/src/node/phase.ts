@@ -12,11 +12,11 @@ export const phaseMeanings: Readonly<Record<Phase, string>> = {
   Idle: 'no update is pending',
   Candidate: 'needs an update; protected from the autoscaler',
   Selected: 'selected by a user; the drain has not started yet',
-  Draining: 'holds a slot, is cordoned and is being drained',
-  Ready: 'drained and marked ready; the agent may start',
-  Updating: 'the agent has begun',
+  Draining: 'cordoned and being drained',
+  Ready: 'drained, so the agent may start',
+  Updating: 'the agent is updating the node',
   Succeeded: 'the agent reported success; not yet back in service',
-  Failed: 'the agent gave up, or its deadline passed; keeps its slot until it succeeds, is retried or the template changes',
+  Failed: 'the update failed or timed out; unavailable until the update succeeds, is retried or gets a new target',
 };
 
 /** Whether a node in this phase takes one of the pool's slots. */

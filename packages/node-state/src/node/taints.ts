@@ -3,10 +3,13 @@ import { marks, type Node, type Taint } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import type { NodeMarks } from './marks.js';
 
-/** Who set the soft taint. Empty on a candidate that we have not tainted, so a taint there is someone else's. */
+/** Node annotation, set by the controller. Who set the taint `prefer-no-schedule`. Empty if the controller did not set the taint. */
 export const taintOwnerAnnotation = 'inplace.gardener.cloud/tainted-by';
 
-/** In a pool without Machines: which pool made the node a candidate. Nothing else shows that once the node has left the pool. */
+/**
+ * Node annotation, set by the controller. The pool that found the node outdated, on a node without a Machine. Allows cleaning up after the
+ * node has left the pool.
+ */
 export const poolAnnotation = 'inplace.gardener.cloud/candidate-of';
 
 /**

@@ -30,7 +30,7 @@ export const isUnreachable = ({ spec, status }: Node): boolean =>
   status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'Unknown') === true &&
   spec?.taints?.some(({ key }) => key === outOfServiceTaint) !== true;
 
-/** Set by an operator or a fencing controller once the node is certainly off. */
+/** Node taint, set by you or a fencing controller. Confirms that an unreachable node is powered off, so that its pods may be deleted. */
 const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
 
 /**

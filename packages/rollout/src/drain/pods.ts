@@ -2,7 +2,7 @@ import { durationMilliseconds, type Pod, type Taint, type Toleration } from '@ga
 import { podName } from '../objects/helpers.js';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
-/** The descheduler's annotation for a pod whose own controller is moving it, as KubeVirt does when it migrates a virtual machine. */
+/** Pod annotation, set by the pod's own controller. The pod is being moved, as when KubeVirt migrates a virtual machine. */
 export const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
 export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
@@ -57,13 +57,21 @@ const byPriority = (a: Pod, b: Pod): number => {
  */
 export const isMoving = ({ metadata }: Pod): boolean => metadata?.annotations?.[evictionInProgress] !== undefined;
 
+/** Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's `podHoldTimeout`. */
 const doNotDisturb = 'inplace.gardener.cloud/do-not-disturb';
 
+/**
+ * Pod annotation, set by you. `true`, or a duration from the pod's start, works like `do-not-disturb`. The policy's `podHoldTimeout` says
+ * in which pools.
+ */
 const karpenterMark = 'karpenter.sh/do-not-disrupt';
+
+/** Pod annotation, set by you. `false` works like `do-not-disturb`. The policy's `podHoldTimeout` says in which pools. */
+const safeToEvict = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
 const doNotDisturbAnnotations = [
   [doNotDisturb, 'true'],
-  ['cluster-autoscaler.kubernetes.io/safe-to-evict', 'false'],
+  [safeToEvict, 'false'],
   [karpenterMark, 'true'],
 ] as const;
 

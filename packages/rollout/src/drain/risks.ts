@@ -13,16 +13,47 @@ export interface DrainRisk {
   readonly pod: string;
   /** Stable code of the cause. */
   readonly kind:
+    /**
+     * Blocks: the pod's PodDisruptionBudget never allows an eviction, cannot be computed, or needs a replacement pod that no other node
+     * can run. Only delays if an operator could move the pod. Fix: Add replicas or nodes, or relax the PodDisruptionBudget.
+     */
     | 'IMPOSSIBLE_BUDGET'
+    /** Blocks: several PodDisruptionBudgets cover the pod, so every eviction fails. Fix: Change their selectors. */
     | 'SEVERAL_BUDGETS'
+    /** Delays: the pod's PodDisruptionBudget allows no eviction at the moment. Fix: Get the other pods that it covers ready. */
     | 'BUDGET_USED_UP'
+    /**
+     * Disrupts: the pod has a do-not-disturb annotation, which protects it for a limited time only. Fix: Hold the node, or set
+     * `podHoldTimeout`.
+     */
     | 'DO_NOT_DISTURB'
+    /** Delays: the pod has a finalizer other than that of the Job controller. Fix: Check that the finalizer's controller is running. */
     | 'FINALIZER'
+    /**
+     * Delays: the pod's grace period is longer than 10 minutes. Disrupts if a forced drain would cut the grace period short. Fix: Allow
+     * for that time in the drain timeout.
+     */
     | 'LONG_GRACE_PERIOD'
+    /** Disrupts: the pod has no controller, so it is not recreated. Fix: Save its work, or run it from a Deployment, StatefulSet or Job. */
     | 'BARE_POD'
+    /**
+     * Disrupts: the workload has no ready replica on another node. Jobs are not reported. Fix: Run replicas on several nodes, or plan for
+     * the downtime.
+     */
     | 'SINGLE_REPLICA'
+    /**
+     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `hostPath` volume, or a volume that is tied to its node. Fix: Copy what you
+     * need, or use a volume that other nodes can mount.
+     */
     | 'LOCAL_DATA'
+    /**
+     * Disrupts: the pod belongs to a job that has run for an hour, uses devices or spans nodes. Only delays for any other job, which loses
+     * less than an hour. Fix: Let the job finish first.
+     */
     | 'RUNNING_JOB'
+    /**
+     * Disrupts: the pod needs features that no other ready, schedulable node declares. Fix: First update or add a node that declares them.
+     */
     | 'MISSING_FEATURES';
   /** `blocks`: waiting does not help. `delays`: the node or a short job takes longer. `disrupts`: the workload loses data or availability. */
   readonly effect: 'blocks' | 'delays' | 'disrupts';

@@ -3,6 +3,10 @@ import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 import { timestamp } from '../objects/time.js';
 
+/**
+ * Node annotation, set by you. Leaves the node out of rollouts, as `kubectl inplace hold` does. The value is JSON with an optional `until`
+ * (RFC 3339) and `reason`. Any other value holds the node until you release it.
+ */
 export const holdAnnotation = 'inplace.gardener.cloud/hold';
 
 const longestReason = 500;

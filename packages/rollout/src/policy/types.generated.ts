@@ -5,59 +5,61 @@ import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 /** The part of a policy that says when a node may start. Durations are written as `90s`, `1h30m` or `2d`. */
 export interface RolloutSchedule {
   /**
-   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node
-   * starts only if it is expected to be back before the window closes. Default: always. Limit: 50 entries. No effect for selection by
-   * hand.
+   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update
+   * starts only if it is expected to finish before the window closes. Default: always. Limit: 50 entries. No effect for nodes that you
+   * select.
    */
   readonly window?: string | TimeWindow | readonly (string | TimeWindow)[];
   /**
    * IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. No
-   * effect for selection by hand.
+   * effect for nodes that you select.
    */
   readonly timeZone?: string;
   /**
    * Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. Limit: 1000 entries. No
-   * effect for selection by hand.
+   * effect for nodes that you select.
    */
   readonly excludedDays?: readonly string[];
   /**
-   * Time assumed for one node until one has been measured, without `loadBalancerDelay`. Changing either discards the measurements.
-   * Default: `10m`. No effect for selection by hand.
+   * Assumed time to update one node, until an update has been measured. It does not include `loadBalancerDelay`. Changing either field
+   * discards the measurements. Default: `10m`. No effect for nodes that you select.
    */
   readonly expectedNodeDuration?: string;
   /**
-   * Number of nodes that are updated before any other starts. Default: 0, or 1 with `soak`. Limit: 100. No effect for selection by hand.
+   * Number of nodes that are updated before all others, to test the new version. Default: 0, or 1 with `soak`. Limit: 100. No effect for
+   * nodes that you select.
    */
   readonly canary?: number;
   /**
-   * How long the updated canaries must stay healthy before other nodes start. With `canary` alone, it is one minute. Default: `0s`. No
-   * effect for selection by hand.
+   * How long the updated canaries must stay healthy before other nodes are updated. With `canary` alone, it is one minute. Default: `0s`.
+   * No effect for nodes that you select.
    */
   readonly soak?: string;
   /**
-   * Pause from the end of one wave to the start of the next. Without one, a free slot is filled at once. Default: `0s`. No effect for
-   * selection by hand.
+   * Pause after each wave, a group of nodes that are updated together. Without a pause, the next update starts as soon as another ends.
+   * Default: `0s`. No effect for nodes that you select.
    */
   readonly pauseBetweenWaves?: string;
-  /** No node starts while this many nodes have failed. Default: no limit. No effect for selection by hand. */
+  /** No update starts while this many nodes have failed. Default: no limit. No effect for nodes that you select. */
   readonly stopAfterFailures?: number;
   /**
-   * Whether a wave starts only when the pods of the previous one are ready again and none is crash-looping. Default: `false`. No effect
-   * for selection by hand.
+   * Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Default:
+   * `false`. No effect for nodes that you select.
    */
   readonly waitForPods?: boolean;
   /**
-   * How long to wait for pods with a do-not-disturb mark: for jobs from when their node is closed to new pods, for others once no other
-   * node can start. `0s` ignores the marks. The marks of the cluster autoscaler and Karpenter count for InPlacePools and the conductor,
-   * and elsewhere only if this is set. Default: `1h`. No effect for selection by hand.
+   * How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when their node is tainted. For other pods,
+   * it counts from when no other node can be updated. `0s` ignores the annotations. The annotations of the cluster autoscaler and
+   * Karpenter count in an InPlacePool and under `roll`, and elsewhere only if this field is set. Default: `1h`. No effect for nodes that
+   * you select.
    */
   readonly podHoldTimeout?: string;
   /**
-   * Whether an updated node keeps its slot while it is worse than before. That means fewer devices or huge pages, a new taint or problem
-   * condition, or a static or DaemonSet pod that is not ready. Default: `true`.
+   * Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or
+   * problem condition, or a static or DaemonSet pod that is not ready. Default: `true`.
    */
   readonly compareWithBaseline?: boolean;
-  /** How long a node may be worse than before, or missing after its update, until it counts as failed. Default: `30m`. */
+  /** How long a node may be degraded or missing after its update before it counts as failed. Default: `30m`. */
   readonly recoveryTimeout?: string;
   /**
    * Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may
@@ -65,12 +67,12 @@ export interface RolloutSchedule {
    */
   readonly mayChange?: readonly string[];
   /**
-   * Requests, Prometheus queries or commands that must pass before a node starts, after it is back, or both. They are repeated, so they
-   * must not act. Default: none. Limit: 10 entries.
+   * Requests, Prometheus queries or commands that must pass before the update of a node, after it, or both. They are repeated, so they
+   * must not change anything. Default: none. Limit: 10 entries.
    */
   readonly checks?: readonly Check[];
   /**
-   * Requests or commands that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none.
+   * Requests or commands that run before and after the update of a node, even if it fails. They must be safe to repeat. Default: none.
    * Limit: 10 entries.
    */
   readonly hooks?: readonly Hook[];
@@ -78,59 +80,58 @@ export interface RolloutSchedule {
 
 /** How a pool is rolled out. Every key is optional. Use `checkPolicy` on one that comes from a file or a form. */
 export interface PoolPolicy extends RolloutSchedule {
-  /** Order in which nodes are updated. Names break ties. Default: `zone-balanced`. No effect for selection by hand. */
+  /** Order in which nodes are updated. Names break ties. Default: `zone-balanced`. No effect for nodes that you select. */
   readonly order?: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /**
-   * Maximum number of the pool's nodes that are away at once. The conductor sees no MachineDeployments, so its default is 1. Default: what
-   * each MachineDeployment allows, or 1. No effect for selection by hand.
+   * Maximum number of the pool's nodes that are unavailable at once. Default: what each MachineDeployment allows, or 1 under `roll` and
+   * without Gardener. No effect for nodes that you select.
    */
   readonly maxUnavailable?: IntOrString;
   /**
-   * Maximum number of the pool's nodes that are away at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes without
-   * the label count as one group. `maxUnavailable` still applies. Default: no limit.
+   * Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes
+   * without the label count as one group. `maxUnavailable` still applies. Default: no limit.
    */
   readonly maxUnavailablePer?: Readonly<Record<string, number>>;
   /**
-   * No node starts while more than this many have failed. Default: no limit. No effect for selection by hand.
+   * No update starts while more than this many nodes have failed. Default: no limit. No effect for nodes that you select.
    *
    * @deprecated Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.
    */
   readonly failureBudget?: IntOrString;
   /**
    * Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node
-   * that a person selects. Default: no limit. No effect for automatic pools.
+   * that you select. Default: no limit. No effect for automatic pools.
    */
   readonly manualMaximumParallel?: number;
   /**
-   * How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `shipped`. No effect for the
-   * conductor.
+   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`).
+   * Default: `shipped`. No effect for `roll`.
    */
   readonly vocabulary?: 'gep' | 'shipped';
-  /** Name that is recorded with each cordon. Default: `gardener-inplace`. No effect for the conductor. */
+  /** Name that is recorded with each cordon. Default: `gardener-inplace`. No effect for `roll`. */
   readonly owner?: string;
-  /**
-   * Whether automatic selection skips nodes that someone else cordoned. Default: `true`. No effect for selection by hand or the conductor.
-   */
+  /** Whether automatic selection skips nodes that someone else cordoned. Default: `true`. No effect for nodes that you select or `roll`. */
   readonly skipForeignCordons?: boolean;
   /**
-   * Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as
-   * `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin.
-   * Default: `false`. Limit: 100 entries.
+   * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such
+   * PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field
+   * only lets such drains begin. Default: `false`. Limit: 100 entries.
    */
   readonly drainDespiteImpossibleBudgets?: boolean | readonly string[];
   /**
    * Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the
-   * taint, as in Gardener's shoots. Default: `false`. No effect for the conductor.
+   * taint, as in Gardener's shoots. Default: `false`. No effect for `roll`.
    */
   readonly taintAfterUpdate?: boolean;
   /**
    * Whether machines that failed to update, or that stay unknown, are replaced after their health timeout. Gardener disables that timeout
-   * for in-place pools. Machines in phase `Failed` are replaced in any case. Default: `false`. No effect for the conductor or plain nodes.
+   * for in-place pools. Machines in phase `Failed` are replaced in any case. Default: `false`. No effect for `roll` or pools without
+   * Gardener.
    */
   readonly replaceUnhealthy?: boolean;
   /**
-   * Whether an updated node counts as away until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener always
-   * sets 500 s, which is meant for new machines. Default: `false`. No effect for the conductor or plain nodes.
+   * Whether an updated node counts as unavailable until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener
+   * always sets 500 s, which is meant for new machines. Default: `false`. No effect for `roll` or pools without Gardener.
    */
   readonly waitMinReadySeconds?: boolean;
   /**
@@ -140,13 +141,14 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly loadBalancerDelay?: string;
   /**
-   * How long a drain may go on without progress, or after its window has closed, for nodes whose machine states no timeout. Without
-   * `onDrainTimeout`, a stated timeout counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`.
+   * How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If you
+   * set a timeout without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted.
+   * Default: `2h`.
    */
   readonly drainTimeout?: string;
   /**
-   * What happens at the drain timeout: the node returns to service without its update, the drain goes on, or the remaining pods are
-   * deleted whatever protects them. Default: `give-back`, but see `drainTimeout`.
+   * What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the
+   * remaining pods, whatever protects them. Default: `give-back`, but see `drainTimeout`.
    */
   readonly onDrainTimeout?: 'give-back' | 'wait' | 'force';
   /**
@@ -154,9 +156,12 @@ export interface PoolPolicy extends RolloutSchedule {
    * pools refuse it. Default: all.
    */
   readonly drainPodSelector?: string;
-  /** Update timeout for nodes whose machine states none. Default: `20m`. */
+  /** How long the update of a drained node may take. A timeout on the node's Machine takes precedence. Default: `20m`. */
   readonly updateTimeout?: string;
-  /** Health timeout of `replaceUnhealthy` for machines that state none. Default: `10m`. No effect for the conductor or plain nodes. */
+  /**
+   * How long `replaceUnhealthy` waits. A timeout on the node's Machine takes precedence. Default: `10m`. No effect for `roll` or pools
+   * without Gardener.
+   */
   readonly healthTimeout?: string;
   /**
    * `drainTimeout` in milliseconds.
@@ -178,7 +183,7 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly healthTimeoutMilliseconds?: number;
   /**
    * How many times in a row a node is drained again because its agent reported the wrong target, before it fails. Default: `3`. No effect
-   * for the conductor.
+   * for `roll`.
    */
   readonly maximumRejectedResults?: number;
   /** Maximum number of evictions in progress on one node. Default: `10`. */
@@ -188,8 +193,8 @@ export interface PoolPolicy extends RolloutSchedule {
 /** A policy as `checkPolicy` returns it, with each value in one form. */
 export interface CanonicalPolicy extends PoolPolicy {
   /**
-   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. A node
-   * starts only if it is expected to be back before the window closes.
+   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update
+   * starts only if it is expected to finish before the window closes.
    */
   readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
 }
@@ -198,15 +203,16 @@ export interface CanonicalPolicy extends PoolPolicy {
 export interface ResolvedPolicy extends CanonicalPolicy {
   /** Order in which nodes are updated. Names break ties. */
   readonly order: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
-  /** How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. */
+  /** Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). */
   readonly vocabulary: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. */
   readonly owner: string;
   /** Whether automatic selection skips nodes that someone else cordoned. */
   readonly skipForeignCordons: boolean;
   /**
-   * Whether pods are deleted at the drain timeout although their disruption budget can never allow the drain. A list names such budgets as
-   * `namespace/name`; `true` means all but those that closed during this rollout. With `onDrainTimeout`, it only lets such drains begin.
+   * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such
+   * PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field
+   * only lets such drains begin.
    */
   readonly drainDespiteImpossibleBudgets: boolean | readonly string[];
   /**
@@ -220,8 +226,8 @@ export interface ResolvedPolicy extends CanonicalPolicy {
    */
   readonly replaceUnhealthy: boolean;
   /**
-   * Whether an updated node counts as away until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener always
-   * sets 500 s, which is meant for new machines.
+   * Whether an updated node counts as unavailable until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener
+   * always sets 500 s, which is meant for new machines.
    */
   readonly waitMinReadySeconds: boolean;
   /** `drainTimeout` in milliseconds. */

@@ -128,28 +128,34 @@ export const maximumActions = 10;
 const field = ({ schema }: Value, description: string): object => ({ ...schema, description });
 
 const hookFields = {
-  name: field(matching('^[A-Za-z0-9][\\w.-]{0,62}$', 'a name of up to 63 letters, digits, dots and dashes'), 'Shown in reports.'),
-  when: field(oneOf('before', 'after', 'both'), 'Before a node starts, after it, or both. Default: both.'),
+  name: field(
+    matching('^[A-Za-z0-9][\\w.-]{0,62}$', 'a name of up to 63 letters, digits, dots and dashes'),
+    'The name that is shown in reports.',
+  ),
+  when: field(oneOf('before', 'after', 'both'), 'Whether it runs before the update of a node, after it, or both. Default: `both`.'),
   url: field(
     matching('^https?://[^\\s/?#@\\\\]{1,300}([/?]\\S{0,2000})?$', 'an http or https address without user and password'),
-    'The address to request. Variables such as $(NODE_NAME) are replaced. Default: the key url of the credentials.',
+    'The address to request. Variables such as `$(NODE_NAME)` are replaced. Default: the key `url` of the Secret.',
   ),
   headers: {
     type: 'object',
     maxProperties: 20,
     additionalProperties: matching('^[ -~]{0,1000}$', 'a string of printable ASCII').schema,
     title: 'a map of at most 20 headers',
-    description: 'More headers of the request. Credentials belong in secret.',
+    description: 'More headers of the request. Credentials belong in `secret`.',
   },
   command: {
     ...listOf(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
     minItems: 1,
     title: 'a program and its arguments as a list, such as [ceph, health]',
-    description: 'Runs without a shell, and only under kubectl inplace roll.',
+    description: 'Runs instead of a request, without a shell, and only under `kubectl inplace roll`.',
   },
-  secret: field(matching('^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$', 'a Secret as namespace/name'), "Holds the request's credentials."),
+  secret: field(
+    matching('^[a-z0-9-]{1,63}/[a-z0-9][a-z0-9.-]{0,252}$', 'a Secret as namespace/name'),
+    "The Secret with the request's credentials.",
+  ),
   secretDirectory: field(matching('^[^\\0]{1,1000}$', 'a path'), 'A directory with one file for each key of such a Secret.'),
-  timeout: field(duration, 'Default: 10s.'),
+  timeout: field(duration, 'How long it may take: at most `2m` for a check and `30m` for a hook. Default: `10s`.'),
 };
 
 const actions = (type: string, properties: object): Value =>
@@ -166,7 +172,10 @@ const actions = (type: string, properties: object): Value =>
 
 export const hookList = actions('Hook', {
   ...hookFields,
-  notification: field(flag, 'Nothing waits for the hook. It is tried at least four times, and its failure is an Event.'),
+  notification: field(
+    flag,
+    'If true, the rollout does not wait for the hook. The hook is tried at least four times, and a failure is reported as an Event.',
+  ),
   body: {
     type: 'object',
     title: 'an object such as { text: $(TEXT) }',
@@ -178,7 +187,7 @@ export const checkList = actions('Check', {
   ...hookFields,
   query: field(
     matching('^\\s{0,100}\\S[^]{0,4000}$', 'a PromQL query'),
-    'Its result must be empty. url is then the address of Prometheus.',
+    'The check passes if the result is empty. `url` is then the address of Prometheus.',
   ),
 });
 
@@ -208,7 +217,7 @@ const timeWindow = {
       description: 'Days on which the window opens. Default: every day.',
     },
     start: { ...timeOfDay.schema, description: 'When the window opens.' },
-    end: { ...timeOfDay.schema, description: 'When the window closes: on the next day, unless it is later than start.' },
+    end: { ...timeOfDay.schema, description: 'When the window closes: on the next day, unless it is later than `start`.' },
   },
 };
 

@@ -6,11 +6,13 @@ export type ChoiceReasonCode =
   | 'DOWNGRADE'
   /** The Kubernetes version is more than one minor ahead. */
   | 'SKIPS_MINOR'
-  /** The image version takes no in-place update from the current one. */
+  /** The image version does not support an in-place update from the current version. */
   | 'NOT_REACHABLE'
-  /** An in-place pool keeps its operating system. */
+  /** The version belongs to another image, and an in-place pool cannot change its operating system. */
   | 'OTHER_IMAGE'
+  /** The version has expired in the CloudProfile. */
   | 'EXPIRED'
+  /** The CloudProfile lists the version, but does not offer it yet. */
   | 'NOT_YET_AVAILABLE'
   /** The image version is not built for the architecture or the capabilities of the machine type. */
   | 'MACHINE_UNSUPPORTED'
@@ -24,7 +26,9 @@ export type ChoiceReasonCode =
   | 'SETTING_UNSUPPORTED'
   /** A pool that would change is still being updated in place. */
   | 'UPDATE_IN_PROGRESS'
+  /** The Shoot is being deleted. */
   | 'SHOOT_DELETING'
+  /** The Shoot's control plane is moving to another seed. */
   | 'SHOOT_MIGRATING'
   /** Any other rule: one of your own, or for example a limit of the CloudProfile that the Shoot exceeds. */
   | 'OTHER';

@@ -3,7 +3,7 @@ import { oneOf, recent } from './shapes.js';
 
 /**
  * A workload that was well before, has failed on updated nodes, and has not run on one since. After five minutes of that it stands against
- * the version: that is the verdict of docs/health.md. Times are RFC 3339.
+ * the version: see docs/behavior/health.md. Times are RFC 3339.
  */
 export interface FailedWorkload {
   /** As people name it, such as `Deployment` and `apps/shop`. */

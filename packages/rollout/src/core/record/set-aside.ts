@@ -3,7 +3,10 @@ import { poolNodeOf } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import type { RolloutProgress } from './progress.js';
 
-/** On the InPlacePool, the pool's Lease, or its MachineDeployments: a node that is gone cannot carry it. */
+/**
+ * InPlacePool, Lease or MachineDeployment annotation, set by you. The nodes and workloads that the rollout ignores, including deleted
+ * nodes. Change it only with `kubectl inplace set-aside`.
+ */
 export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
 
 export const setAsideKinds = { gone: 'gone for good', repair: 'waiting for repair', accepted: 'accepted as it is' } as const;

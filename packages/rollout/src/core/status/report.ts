@@ -85,16 +85,47 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 /** A setting or state of a pool that needs attention. */
 export interface PoolWarning {
   readonly code:
+    /**
+     * `maxUnavailable` and `maxSurge` both resolve to 0, so one node is updated at a time. Fix: Set `maxUnavailable` to a number or a
+     * larger percentage.
+     */
     | 'BUDGET_RAISED'
+    /**
+     * No evicted pod has run on an updated node, so the canary has not tested your workloads. The rollout continues. Fix: Add a check that
+     * tests your applications.
+     */
     | 'CANARY_IDLE'
+    /**
+     * No maintenance window is long enough for the grace period of a pod on some nodes. Fix: Widen the window, or lower the grace period.
+     */
     | 'FITS_NO_WINDOW'
+    /** A field of the policy has no effect in this kind of pool. Fix: Remove the field. */
     | 'KEY_IGNORED'
+    /** `maxUnavailable` or `maxSurge` cannot be read, and counts as 0. Fix: Use an integer without quotes, or a percentage. */
     | 'LIMIT_UNREADABLE'
+    /** No controller seems to be running for the pool. Fix: Check the controller's pods and their logs. */
     | 'NOBODY_LEADS'
+    /**
+     * A rollout has tainted nodes `NoSchedule`, so that their jobs can finish. Fix: Wait for the jobs. If the rollout has stopped, start
+     * it again or remove the taint `inplace.gardener.cloud/closed`.
+     */
     | 'NODE_CLOSED'
+    /**
+     * None of the pods that were scheduled on a node since its update has started. Fix: Check the Events of the pods, and stop the rollout
+     * if the update is the cause.
+     */
     | 'NOTHING_STARTS'
+    /**
+     * The policy of the running rollout cannot be read, so nodes may wait for reasons that are not shown. Fix: Pass the policy with
+     * `--policy`.
+     */
     | 'POLICY_UNKNOWN'
+    /**
+     * `roll` only selects nodes. Gardener drains them, and deletes the pods that it cannot evict in time. Fix: Grant `roll` the RBAC
+     * permissions that `kubectl inplace manifests` prints.
+     */
     | 'SELECTS_ONLY'
+    /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
     | 'SET_ASIDE';
   readonly detail: string;
   readonly help: string;

@@ -72,6 +72,7 @@ export interface ConductorLease {
   readonly metadata?: ObjectMeta;
 }
 
+/** Lease annotation, set by `kubectl inplace roll`. The stored state of the rollout. */
 export const recordAnnotation = 'inplace.gardener.cloud/conductor-record';
 
 /** The API server allows 256 KiB of annotations on an object. `maxSlots` and these limits keep a record below that. */

@@ -25,7 +25,9 @@ export function leaseWrite(pool: string, lease: ObjectMeta | undefined, annotati
   };
 }
 
-/** Marks the autoscaler's annotation as the conductor's, and holds the value that it replaced. */
+/**
+ * Node annotation, set by `kubectl inplace roll`. Says that `roll` added `scale-down-disabled` to a canary, and holds the previous value.
+ */
 const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
 
 /**

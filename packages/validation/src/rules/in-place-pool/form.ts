@@ -44,7 +44,7 @@ function formatAt(field: string): string {
   return field === 'spec.kubernetesVersion' ? 'version' : field === 'spec.interval' ? 'duration' : 'nul';
 }
 
-/** Every node watches every pool, and a pool's name becomes part of marks on its nodes. */
+/** Every node watches every pool, and a pool's name becomes part of annotations on its nodes. */
 export const poolWithinBounds: Rule<InPlacePoolState> = {
   id: 'V-POOL-01',
   sentence: 'The name and the fields of an InPlacePool have the sizes and formats of its definition.',

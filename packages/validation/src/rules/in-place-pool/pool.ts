@@ -14,7 +14,7 @@ const inActions = ({ spec: { policy } }: InPlacePool, check: (action: unknown, p
     collect(entriesOf(memberAt(policy, list)).slice(0, 100), (action, index) => check(action, spec.child('policy', list).index(index))),
   );
 
-/** The right to write a pool must not give the controller's own rights, files or token. */
+/** The right to write a pool must not give the controller's own permissions, files or token. */
 export const noControllerCommands: Rule<InPlacePoolState> = {
   id: 'V-POOL-05',
   sentence: 'The checks and hooks of a pool have no command and no secretDirectory.',
