@@ -25,18 +25,22 @@ it('counts nodes by phase, including one that missed its deadline, until the poo
   await reaches('');
 });
 
-it('exports every metric that the manual lists or alerts on', async () => {
+it('exports every metric that the manual lists or alerts on, and the manual lists all of its own', async () => {
   const metrics = createMetrics({ program: 'controller', version: '1' });
   metrics.webhook.certificateRead(true);
   world = await startPoolWorld({ replicas: 1 });
   world.startController({}, { metrics });
   await world.until(() => world.nodes().length === 1);
   const text = await metrics.text();
-  const files = ['docs/monitor.md', 'examples/alerts.yaml'].map((path) => readFile(new URL(`../../../${path}`, import.meta.url), 'utf8'));
+  const files = ['docs/reference/metrics.md', 'docs/monitor.md', 'examples/alerts.yaml'].map((path) =>
+    readFile(new URL(`../../../${path}`, import.meta.url), 'utf8'),
+  );
   const page = (await Promise.all(files)).join();
   // The webhook registers the first itself, and its tests look for it. The others are words of Prometheus.
   const others = ['gardener_inplace_cache_stale', 'last_over_time', 'absent_over_time', 'runbook_url'];
   const names = (page.match(/\b[a-z]+_[a-z_]*\*?/g) ?? []).filter((name) => !others.includes(name));
   expect(names).toContain('gardener_inplace_nodes');
   expect(names.filter((name) => !text.includes(`# TYPE ${name.endsWith('*') ? name.slice(0, -1) : `${name} `}`))).toEqual([]);
+  const reference = await files[0]!;
+  expect(text.match(/(?<=# TYPE )gardener_inplace_\w+/g)?.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });

@@ -21,9 +21,6 @@ export interface Generated {
   readonly problems?: readonly string[];
 }
 
-/** Matches what is between `<!-- NAME: ... -->` and `<!-- end of NAME -->`. */
-export const betweenMarkers = (name: string): RegExp => new RegExp(`(?<=<!-- ${name}: .* -->\\n)[^]*?(?=<!-- end of ${name} -->)`);
-
 function leftOver(folder: string, { outputs, owns }: Generated): string[] {
   if (owns === undefined) return [];
   const paths = outputs.map(({ path }) => path);

@@ -4,29 +4,25 @@ import { pathToFileURL } from 'node:url';
 import { readSupport, supportFiles, supportProblems } from '@gardener-inplace-tools/upkeep';
 import { run } from '@gardener-inplace/cli';
 import { page } from './markdown.js';
-import { betweenMarkers, type Generated, type Output, root } from './output.js';
+import { type Generated, type Output, root } from './output.js';
 import { chart } from './pages/chart.js';
+import { chartValues } from './pages/chart-values.js';
+import { codes } from './pages/codes.js';
 import { configuration } from './pages/configuration.js';
+import { inPlacePool } from './pages/in-place-pool.js';
 import { kindsOfPool } from './pages/kinds.js';
+import { labels } from './pages/labels.js';
 import { mainApis } from './pages/main-api.js';
+import { metrics } from './pages/metrics.js';
+import { policy } from './pages/policy.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
-import { importSources } from './schemas/import-sources.js';
 
 async function commands(): Promise<Generated> {
   let help = '';
   const code = await run(['help', '--markdown'], { stdout: { write: (text) => (help += text) }, stderr: process.stderr, env: {} });
   if (code !== 0) throw new Error(`\`help --markdown\` ended with ${code}`);
   return { outputs: [page('docs/reference/commands.md', 'the commands of packages/cli', [help])] };
-}
-
-async function failures(): Promise<Generated> {
-  const { failureCodes } = (await importSources(join(root, 'packages/node-agent/src/problems'), 'failure-codes.ts')) as {
-    readonly failureCodes: Readonly<Record<string, { readonly mode: string; readonly meaning: string }>>;
-  };
-  const rows = Object.entries(failureCodes).map(([code, { mode, meaning }]) => `| \`${code}\` | ${mode} | ${meaning} |\n`);
-  const text = `\n| Code | Mode | Meaning |\n| --- | --- | --- |\n${rows.join('')}\n`;
-  return { outputs: [{ path: 'docs/troubleshoot.md', place: betweenMarkers('failures'), text }] };
 }
 
 function support(): Generated {
@@ -44,7 +40,12 @@ export const generators = {
   rules,
   'state machine': stateMachine,
   'kinds of pool': kindsOfPool,
-  'failure codes': failures,
+  codes,
+  'InPlacePool fields': inPlacePool,
+  'policy fields': policy,
+  'chart values': chartValues,
+  labels,
+  metrics,
   support,
   suites,
   chart,

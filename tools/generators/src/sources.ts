@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createGenerator } from 'ts-json-schema-generator';
 import { parse } from 'yaml';
-import { betweenMarkers, type Generated, type Output, root } from './output.js';
+import { type Generated, type Output, root } from './output.js';
 import { compileChecks } from './schemas/compile-checks.js';
-import { type PolicyTable, policyKeys, policyTypes, policyValidator } from './schemas/compile-policy.js';
+import { policyFolder, policyTable, policyTypes, policyValidator } from './schemas/compile-policy.js';
 import { completeSchema } from './schemas/complete-schema.js';
 import { renderDefinitions, renderPoolDefinition, type ResourceTables, structures } from './schemas/custom-resources.js';
 import { type Fields, fieldsFile } from './schemas/fields.js';
@@ -18,11 +18,6 @@ import type { Schema } from './schemas/schema.js';
 import { undocumentedIn } from './schemas/undocumented.js';
 
 const api = join(root, 'packages/api/src');
-
-const policyFolder = 'packages/rollout/src/policy';
-
-const policyTable = async (): Promise<PolicyTable> =>
-  (await importSources(join(root, policyFolder), 'keys.ts', 'schema.ts')) as PolicyTable;
 
 const undocumented = (): string[] =>
   readdirSync(api, { recursive: true, encoding: 'utf8' })
@@ -66,7 +61,6 @@ async function policy(): Promise<Generated> {
   const outputs = [
     { path: `${policyFolder}/validate.generated.ts`, text: policyValidator(table) },
     { path: `${policyFolder}/types.generated.ts`, text: policyTypes(table) },
-    { path: 'docs/rollout-details.md', place: betweenMarkers('keys'), text: policyKeys(table) },
   ];
   return { outputs, owns: /\.generated\./ };
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
-import { apply, betweenMarkers, type Generated } from '../src/output.js';
+import { apply, type Generated } from '../src/output.js';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -22,6 +22,7 @@ function applyTo(files: Files, generated: Generated, mode: 'write' | 'check') {
 }
 
 const whole = { outputs: [{ path: 'd/a.gen', text: 'new $&' }], owns: /\.gen$/ };
+const betweenMarkers = (name: string): RegExp => new RegExp(`(?<=<!-- ${name}: .* -->\\n)[^]*?(?=<!-- end of ${name} -->)`);
 const sections = { outputs: ['x', 'y'].map((name) => ({ path: 'd/a.md', place: betweenMarkers(name), text: `${name}\n` })) };
 const marked = (x: string, y: string) => `own\n<!-- x: by -->\n${x}<!-- end of x -->\nown\n<!-- y: by -->\n${y}<!-- end of y -->\n`;
 

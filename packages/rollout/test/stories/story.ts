@@ -6,7 +6,7 @@ import { disagreements, predict } from './forecasts.js';
 import { type Kind, kinds } from './kinds.js';
 import type { Rollout } from './world.js';
 
-/** The intended differences between kinds of pool, by name. `npm run generate` writes them into docs/concepts.md. */
+/** The intended differences between kinds of pool, by name. `npm run generate` writes them into docs/maintainers/kinds-of-pool.md. */
 export const differences = JSON.parse(readFileSync(new URL('differences.json', import.meta.url), 'utf8')) as Readonly<
   Record<string, { readonly kinds: readonly Kind[] }>
 >;

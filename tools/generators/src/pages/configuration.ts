@@ -2,26 +2,15 @@ import { admissionConfigSchema, admissionAccess } from '@gardener-inplace/admiss
 import { controllerConfigSchema, controllerManifests } from '@gardener-inplace/controller';
 import type { AccessRule, ConfigSchema, Manifest } from '@gardener-inplace/kube-runtime';
 import { agentConfigSchema, agentManifests } from '@gardener-inplace/node-agent';
-import { item, page } from '../markdown.js';
+import { blocks, item, page, prose } from '../markdown.js';
 import type { Generated } from '../output.js';
+import { fieldsOf, fieldTable } from './field-tables.js';
 
-function typeOf({ type, title, enum: values, items }: ConfigSchema): string {
-  if (values) return values.map((value) => `\`${String(value)}\``).join(', ');
-  if (items?.enum) return `a list of ${typeOf(items)}`;
-  return title ?? (type === 'boolean' ? 'true or false' : type === 'array' ? 'a list' : 'an object');
+/** A policy has a page of its own. */
+function keysOf(schema: ConfigSchema): string[] {
+  const fields = fieldsOf(schema).filter(({ path }) => !path.startsWith('policy.'));
+  return fieldTable(fields, ({ path }) => (path === 'policy' ? 'See [Policy fields](policy.md).' : ''));
 }
-
-const keysOf = ({ properties = {}, required = [] }: ConfigSchema, level = 0, siblings: ConfigSchema['properties'] = {}): string[] =>
-  Object.entries(properties).flatMap(([key, schema]) => {
-    if (Object.hasOwn(siblings, key)) return [];
-    if (schema.description === undefined) throw new Error(`the key ${key} has no description`);
-    const text = `\`${key}\` (${required.includes(key) ? 'required; ' : ''}${typeOf(schema)}): ${schema.description}`;
-    const checks = key === 'hooks' ? properties['checks']?.items?.properties : undefined;
-    return [
-      ...item(`${text}${checks ? ' A hook has the keys of a check but `query`, and these:' : ''}`, level),
-      ...keysOf(schema.items ?? schema, level + 1, checks),
-    ];
-  });
 
 const rulesOf = (place: string, rules: readonly AccessRule[]): string[] => [
   `- ${place}:`,
@@ -40,23 +29,37 @@ const pools = ['workers'];
 const config = { namespace: 'shoot--dev--demo', policy: { window: 'shoot', hooks: [{ name: 'chat', secret: 'ops/chat' }] } } as const;
 const { control, target } = controllerManifests({ image: 'image', config, pools, target: { user: 'user', secret: 'secret' } });
 
-const section = (title: string, lines: readonly string[]): string => `${title}\n\n${lines.join('\n')}\n`;
+const sections = (): string[] =>
+  blocks(
+    ['# Configuration files'],
+    prose(`The controller, the admission webhook and the node agent each read one configuration file at startup. This page lists the keys of
+      these files, and the RBAC permissions of each program. If you install with Helm, the chart writes the files from its
+      [values](chart-values.md).
 
-const sections = (): string[] => [
-  section('# Configuration', [
-    'Each program reads one YAML or JSON file of at most 1 MiB at startup: `--config FILE`. Unknown keys are errors, and all',
-    'errors are reported at once. `--check` checks the file and exits. Durations are written like `90s`, `10m` or `1h30m`.',
-    '',
-    'The packages export the JSON Schemas as `controllerConfigSchema`, `admissionConfigSchema` and `agentConfigSchema`.',
-  ]),
-  section('## Controller', keysOf(controllerConfigSchema)),
-  section('## Webhook', keysOf(admissionConfigSchema)),
-  section('## Node agent', keysOf(agentConfigSchema)),
-  section('## Roles', ['What `kubectl inplace manifests` grants for the pool `workers`, with every optional feature turned on.']),
-  section('### Roles of the controller', [...rolesOf(control, ', where the machines are'), ...rolesOf(target, ', where the nodes are')]),
-  section('### Roles of the webhook', rulesOf('Cluster-wide', admissionAccess())),
-  section('### Roles of the node agent', rolesOf(agentManifests({ pools }))),
-];
+      Pass the file with \`--config FILE\`. It may be YAML or JSON, and at most 1 MiB. An unknown key is an error, and the program reports
+      all errors at once. Add \`--check\` to check the file and exit. Write durations like \`90s\`, \`10m\` or \`1h30m\`.
+
+      The packages export the JSON Schemas as \`controllerConfigSchema\`, \`admissionConfigSchema\` and \`agentConfigSchema\`.`),
+    ['## Controller'],
+    prose('The controller selects the nodes to update, drains them, and uncordons them after the update.'),
+    keysOf(controllerConfigSchema),
+    ['## Webhook'],
+    prose('The admission webhook refuses changes that break a [validation rule](rules.md).'),
+    keysOf(admissionConfigSchema),
+    ['## Node agent'],
+    prose(`The node agent runs on each host and carries out the update. In this table, "a config" is an OperatingSystemConfig, in which
+      Gardener describes the files and systemd units of a node.`),
+    keysOf(agentConfigSchema),
+    ['## Roles'],
+    prose(`These are the RBAC permissions that \`kubectl inplace manifests\` grants for a Shoot's pool named \`workers\`, with every optional
+      feature turned on. [Permissions and security](permissions.md) gives an overview.`),
+    ['### Roles of the controller'],
+    [...rolesOf(control, ', where the machines are'), ...rolesOf(target, ', where the nodes are')],
+    ['### Roles of the webhook'],
+    rulesOf('Cluster-wide', admissionAccess()),
+    ['### Roles of the node agent'],
+    rolesOf(agentManifests({ pools })),
+  );
 
 export const configuration = (): Generated => ({
   outputs: [page('docs/reference/configuration.md', 'the schemas and roles of the programs', sections())],

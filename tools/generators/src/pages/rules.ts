@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { messages, type RuleDescription, ruleDescriptions } from '@gardener-inplace/validation';
-import { page, plainItem as item, wrap } from '../markdown.js';
+import { escapeHtml, page, plainItem as item, prose, wrap } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 
 /** What only the source of a rule shows. The reason is a doc comment, so editors display it and bundles don't carry it. */
@@ -50,7 +50,7 @@ const chapters: readonly Chapter[] = [
     intro: 'Checked by `validateWorkerResource` and `validateOperatingSystemConfig`.',
   },
   { prefix: 'V-MD', title: 'MachineDeployment', intro: 'Checked by `validateMachineDeployment`.' },
-  { prefix: 'V-POOL', title: 'InPlacePool', intro: 'Checked by `reviewInPlacePool`. V-POOL-09 to V-POOL-12 judge single nodes.' },
+  { prefix: 'V-POOL', title: 'InPlacePool', intro: 'Checked by `reviewInPlacePool`. V-POOL-09 to V-POOL-12 apply to single nodes.' },
   {
     prefix: 'STRICT',
     title: 'Stricter than upstream',
@@ -61,17 +61,27 @@ const chapters: readonly Chapter[] = [
   { prefix: 'VOCABULARY', title: 'Vocabulary', intro: 'Checked for every object.' },
 ];
 
+const introduction = `\`kubectl inplace validate\`, the admission webhook and the library \`@gardener-inplace/validation\` check Shoots,
+  CloudProfiles, InPlacePools and related objects against the rules on this page. Each error names its rule, such as \`V-SHOOT-05\`. If a
+  change was refused, search this page for that id or for the message. Other errors are listed under [Codes](codes.md).
+
+  An entry starts with the rule and its reason. The list below it says which error is reported on which field, and gives the possible
+  messages. _Source_ links to the rule's code. For a rule that follows [Gardener](https://github.com/gardener/gardener), _Source_ also names
+  Gardener's function and the first Gardener release with that rule.
+
+  See also the [differences from upstream](differences.md) and [how to add a rule](../maintainers/rules.md).`;
+
 function entry({ id, sentence, condition, exceptions, source, since }: RuleDescription, definition: Definition | undefined): string {
   if (!definition) throw new Error(`Rule ${id} has no reason. Write it as a doc comment directly above the rule.`);
   const own = Object.entries(messages).filter(([key]) => key.split('/')[0] === id);
   return [
     `### ${id}`,
     '',
-    ...wrap(`**${sentence.replaceAll('*', '\\*')}** ${definition.reason}`.replaceAll('<', '&lt;')),
+    ...wrap(escapeHtml(`**${sentence.replaceAll('*', '\\*')}** ${definition.reason}`)),
     '',
     item(`${condition}${exceptions === undefined ? '' : ` Exceptions: ${exceptions}`}`),
     ...own.map(([, message]) => item(`\`${message}\``)),
-    item(`[Source](../packages/validation/src/${definition.file}): ${source}${since === undefined ? '' : `; since ${since}`}`),
+    item(`[Source](../../packages/validation/src/${definition.file}): ${source}${since === undefined ? '' : `; since ${since}`}`),
     '',
   ].join('\n');
 }
@@ -88,13 +98,9 @@ export function rules(): Generated {
   const homeless = ruleDescriptions.filter((rule) => !chapterOf(rule));
   if (homeless.length > 0) throw new Error(`no chapter for ${homeless.map(({ id }) => id).join(', ')}`);
   const lines = [
-    '# Rules',
+    '# Validation rules',
     '',
-    'Every error of `@gardener-inplace/validation` carries the id of its rule. Search this page for the id or the message.',
-    'Each entry has the rule and its reason, the error, and its messages. _Source_ links to our code, and names the',
-    'function in [Gardener](https://github.com/gardener/gardener) that the rule follows, unless it says otherwise, and the',
-    'first release that had it. See also the [differences from upstream](differences.md) and',
-    '[how to add a rule](../maintainers/rules.md).',
+    ...prose(introduction),
     '',
     ...chapters.flatMap((chapter) => [
       `## ${chapter.title}`,

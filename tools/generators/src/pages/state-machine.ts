@@ -10,119 +10,69 @@ import {
 } from '@gardener-inplace/node-state';
 import { mermaidDiagram } from '@gardener-inplace/node-state/diagrams';
 import { conditionReasonOf } from '@gardener-inplace/node-state/marks';
-import { blockerCodes } from '@gardener-inplace/rollout';
-import { page, plainItem as item } from '../markdown.js';
+import { blocks, page, prose, sentence, table } from '../markdown.js';
 import type { Generated } from '../output.js';
 
-/** Columns as wide as their widest cell, so that the page reads well as text too. */
-function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = heads.map((head, column) => Math.max(3, head.length, ...rows.map((row) => row[column]?.length ?? 0)));
-  const line = (cells: readonly string[]): string => `| ${cells.map((text, column) => text.padEnd(widths[column] ?? 0)).join(' | ')} |`;
-  return [line(heads), line(widths.map((width) => '-'.repeat(width))), ...rows.map(line)].join('\n');
-}
-
 const actors: Readonly<Record<Actor, string>> = {
-  orchestrator: 'this controller, or one that embeds a planner',
-  agent: 'the agent on the node, of this project',
-  user: 'a person, by labels',
-  'gardener-node-agent': 'the agent of Gardener, which records no attempt',
-  'machine-controller-manager': 'the orchestrator of Gardener',
+  orchestrator: "This project's controller, or your own controller built on the libraries.",
+  agent: "This project's node agent.",
+  user: 'You, with the plugin or by changing labels.',
+  'gardener-node-agent': "Gardener's node agent. It does not report that it has begun an update.",
+  'machine-controller-manager': "Gardener's controller that selects nodes for their update.",
 };
 
 const phaseRow = (phase: Phase): readonly string[] => [
   `[\`${phase}\`](#${phase.toLowerCase()})`,
-  holdsSlot(phase) ? 'yes' : '',
+  sentence(phaseMeanings[phase]),
+  holdsSlot(phase) ? 'Yes' : 'No',
   phase === 'Idle' ? '' : `\`${conditionReasonOf(phase)}\``,
 ];
 
-const transitionItem = ({ on, by, to, then, why }: Transition): string =>
-  item(`**\`${on}\`** by ${by} → ${to}. Why: ${why.replace(/\.$/, '')}. Effects: ${then.join(', ') || 'none'}.`);
+const transitionRow = ({ on, by, to, then, why }: Transition): readonly string[] => [
+  `\`${on}\` by \`${by}\``,
+  `\`${to}\``,
+  why,
+  then.join(', ') || 'none',
+];
 
-const chapter = (phase: Phase): string => [`### ${phase}`, '', ...possibleTransitions(phase).map(transitionItem)].join('\n');
+const chapter = (phase: Phase): string[] =>
+  blocks([`### ${phase}`], table(['Event', 'Next phase', 'Reason', 'Effects'], possibleTransitions(phase).map(transitionRow)));
 
-const renderPhases = (): string =>
-  [
-    '# Node state machine',
-    '',
-    `A node has ${phases.length} phases and ${transitions.length} transitions. This page is generated from the table that the code runs on.`,
-    '`transitionFor` looks up the effects of an event, `encodeEffects` turns them into one patch, and `decodeNode` reads the',
-    'phase back from the node, in either vocabulary.',
-    '',
-    '## Phases',
-    '',
-    table(['phase', 'holds a slot', 'condition `InPlaceUpdate`'], phases.map(phaseRow)),
-    '',
-    ...phases.map((phase) => item(`**${phase}**: ${phaseMeanings[phase]}`)),
-    '',
-    '## Actors',
-    '',
+export function stateMachine(): Generated {
+  const lines = blocks(
+    ['# Node phases'],
+    prose(`During an in-place update, a node moves through phases, which \`kubectl inplace status\` shows. The phase follows from the Node's
+      [labels, annotations and conditions](labels.md). This page lists all ${phases.length} phases and the ${transitions.length} transitions
+      between them, for looking up a phase or writing your own controller. For an introduction, read
+      [The life of a node](../concepts/life-of-a-node.md).
+
+      Normally, a node goes from \`Idle\` through \`Candidate\`, \`Draining\`, \`Ready\`, \`Updating\` and \`Succeeded\` back to \`Idle\`.
+      The phase \`Ready\` means ready for the update. It is unrelated to the Node condition \`Ready\`.`),
+    ['## Phases'],
+    table(['Phase', 'Meaning', 'Counts against `maxUnavailable`', 'Reason of the condition `InPlaceUpdate`'], phases.map(phaseRow)),
+    ['## Actors'],
+    prose('Each transition is caused by one of these actors.'),
     table(
-      ['actor', 'who that is'],
+      ['Actor', 'Who that is'],
       Object.entries(actors).map(([actor, meaning]) => [`\`${actor}\``, meaning]),
     ),
-    '',
-    '## Diagram',
-    '',
-    '```mermaid',
-    mermaidDiagram().trimEnd(),
-    '```',
-    '',
-    '## Transitions',
-    '',
-    phases.map(chapter).join('\n\n'),
-    '',
-  ].join('\n');
-
-/** A trait decides the section of a code. Without one, what its wait needs does. */
-const sections = {
-  urgent: ['A person is needed at once'],
-  planned: [
-    'Planned waits',
-    'These never raise the signal. A soak is planned only until it starts again. `AGENT` is planned too within its timeout,',
-    'and so is `OTHER_POOL_FIRST` while that pool exists and needs no person.',
-  ],
-  person: ['Waits that a person has to end', 'These raise the signal after an hour without progress.'],
-  wait: ['Waits that can end by themselves', 'These too raise it after an hour without progress.'],
-  none: ['Nothing is pending'],
-} as const;
-
-const sectionOf = ({ needs, traits = [] }: (typeof blockerCodes)[keyof typeof blockerCodes]): keyof typeof sections =>
-  traits.find((trait) => trait === 'urgent' || trait === 'planned') ?? needs;
-
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-const reasonItems = (section: string): readonly string[] =>
-  Object.entries(blockerCodes)
-    .filter(([, entry]) => sectionOf(entry) === section)
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([code, { meaning, help }]) => item(`\`${code}\`: ${meaning}. ${capitalized(help)}.`));
-
-/** The list of the codes that a blocker can have. */
-const renderReasons = (): string =>
-  [
-    '# Reason codes',
-    '',
-    '`status` and `explain` give each node one of these codes, with the cause and the command that helps. In a program it',
-    'is the `code` of a `Blocker`, and this list is `blockerCodes`. Later releases may add codes. They are grouped by when',
-    'a pool signals that it [needs a person](../concepts.md#when-a-pool-needs-a-person). A node that counts as failed raises',
-    'that signal at once, whatever its code.',
-    '',
-    'While a wait is an ordinary part of a rollout, people see `ASKING`, `QUEUED`, `DRAIN`, `UPDATING` or `STARTING`',
-    "instead. That is the blocker's `shownAs`. JSON output has both fields. For example, a disruption budget that is used",
-    'up during a drain shows as `DRAIN` for five minutes, and then as `BUDGET_USED_UP`.',
-    ...Object.entries(sections).flatMap(([section, [heading, ...note]]) => [
-      '',
-      `## ${heading}`,
-      ...(note.length === 0 ? [] : ['', ...note]),
-      '',
-      ...reasonItems(section),
-    ]),
-    '',
-  ].join('\n');
-
-export const stateMachine = (): Generated => ({
-  outputs: [
-    page('docs/reference/state-machine.md', 'the tables of packages/node-state', [renderPhases()]),
-    page('docs/reference/codes.md', 'the tables of packages/rollout', [renderReasons()]),
-  ],
-});
+    ['## Diagram'],
+    ['```mermaid', mermaidDiagram().trimEnd(), '```'],
+    ['## Transitions'],
+    prose(`In the [node-state library](../libraries/node-state.md), \`transitionFor\` looks up the effects of an event, \`encodeEffects\`
+      turns the effects into one patch, and \`decodeNode\` reads the phase from a Node. The tables below quote the events, reasons and
+      effects as the library returns them, with these terms:`),
+    table(
+      ['Term', 'Meaning'],
+      [
+        ['template', 'What the nodes of the pool should run.'],
+        ['slot', 'One of the places that `maxUnavailable` allows.'],
+        ['claim', 'The annotations that say which update a node was selected for, and when.'],
+        ['gate, ready mark', 'The label or condition that allows the agent to start.'],
+        ['marks', 'The labels, annotations and conditions of an update.'],
+      ],
+    ),
+    ...phases.map(chapter),
+  );
+  return { outputs: [page('docs/reference/state-machine.md', 'the tables of packages/node-state', lines)] };
+}

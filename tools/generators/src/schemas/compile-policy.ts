@@ -1,5 +1,9 @@
+import { join } from 'node:path';
 import { Ajv } from 'ajv';
 import standalone from 'ajv/dist/standalone/index.js';
+import { root } from '../output.js';
+import { importSources } from './import-sources.js';
+import type { Schema } from './schema.js';
 
 /** A row of packages/rollout/src/policy/keys.ts. */
 interface Key {
@@ -20,10 +24,14 @@ type Row = readonly [name: string, key: Key];
 export interface PolicyTable {
   readonly keyRows: readonly Row[];
   readonly scheduleKeys: object;
-  readonly policySchema: object;
+  readonly policySchema: Schema;
   readonly helpText: (key: Key) => string;
-  readonly defaultText: (key: Key) => string | undefined;
 }
+
+export const policyFolder = 'packages/rollout/src/policy';
+
+export const policyTable = async (): Promise<PolicyTable> =>
+  (await importSources(join(root, policyFolder), 'keys.ts', 'schema.ts')) as PolicyTable;
 
 const header = '// Generated from keys.ts by `npm run generate`. Do not edit.\n';
 
@@ -51,14 +59,14 @@ function docComment(paragraphs: readonly string[]): string {
 }
 
 const driverNames: Readonly<Record<string, string>> = {
-  machines: 'the controller',
-  manual: 'the conductor',
-  nodes: 'plain nodes',
-  'by-hand': 'selection by hand',
+  machines: "Shoots' pools under the controller",
+  manual: '`roll`',
+  nodes: 'pools without Gardener',
+  'by-hand': 'nodes that you select',
 };
 
-/** A manual InPlacePool has plain nodes too, so a key that only automatic pools ignore must not name all plain nodes. */
-const ignoredBy = (key: Key): string[] =>
+/** Where a key has no effect. An InPlacePool can be manual, so a key that only automatic pools ignore must not name all of them. */
+export const ignoredBy = (key: Key): string[] =>
   Object.entries(key.ignoredBy ?? {}).map(([driver, why]) =>
     why === 'the pool is automatic' ? 'automatic pools' : (driverNames[driver] ?? driver),
   );
@@ -96,20 +104,4 @@ ${fields(required, ([, key]) => key.isResolved === true)}  /** Whether the drain
   readonly isDrainTimeoutStated?: boolean;
 }
 `;
-}
-
-/** The manual's list of keys. */
-export function policyKeys({ keyRows, defaultText }: PolicyTable): string {
-  const table = keyRows
-    .filter(([, key]) => key.deprecated === undefined)
-    .map(([name, key]) => `| \`${name}\` | ${defaultText(key)} | ${ignoredBy(key).join(', ')} |`);
-  const older = keyRows.flatMap(([name, { deprecated }]) =>
-    deprecated === undefined ? [] : [`- \`${name}\`: ${deprecated}`.match(/\S.{0,117}(?= |$)/g)!.join('\n  ')],
-  );
-  const text = [
-    ['| Key | Default | No effect for |', '| --- | --- | --- |', ...table].join('\n').replaceAll('|  |', '| |'),
-    'These keys are deprecated, and keep working:',
-    older.join('\n'),
-  ].join('\n\n');
-  return `\n${text}\n\n`;
 }

@@ -15,21 +15,22 @@ const ofAction = (list: string, longestTimeout: string): Readonly<Record<string,
 /** By path; `*` is an item of a list. The general text speaks of other kinds of pool, or has another default. */
 const descriptions: Readonly<Record<string, string>> = {
   window:
-    'When nodes may be updated. A node starts only if it is expected to be back before the window closes. An InPlacePool has no Shoot, so with `shoot` no node ever starts. Default: always.',
+    'When nodes may be updated. An update starts only if it is expected to finish before the window closes. An InPlacePool has no Shoot, so with `shoot` no update ever starts. Default: always.',
   podHoldTimeout:
-    'How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter: for jobs from when their node is tainted, for others once no other node can start. `0s` ignores the annotations. Default: `1h`.',
+    'How long to wait for pods with a do-not-disturb annotation, including those of the cluster autoscaler and Karpenter. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. `0s` ignores the annotations. Default: `1h`.',
   checks:
-    'Requests or Prometheus queries that must pass before a node starts, after it is back, or both. They are repeated, so they must not act. Default: none.',
+    'Requests or Prometheus queries that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything. Default: none.',
   ...ofAction('checks', '2m'),
   'checks.*.query': 'A PromQL query whose result must be empty. `url` is then the address of Prometheus.',
-  hooks: 'Requests that act before a node starts and after it ends, however it ends. They must be safe to repeat. Default: none.',
+  hooks: 'Requests that are sent before and after the update of a node, even if it fails. They must be safe to repeat. Default: none.',
   ...ofAction('hooks', '30m'),
   maxUnavailable:
-    "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no node starts. Default: `1`.",
+    "Maximum number of the pool's nodes that are unavailable at once, and never more than 200. A percentage is rounded down, but not to zero. With `0`, no update starts. Default: `1`.",
   manualMaximumParallel: 'Maximum number of nodes that are updated at once if `orchestrationType` is `Manual`. Default: no limit.',
-  vocabulary: 'How ready marks and failures are written: as in GEP-0031, or as in the releases of Gardener. Default: `gep`.',
+  vocabulary:
+    'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Default: `gep`.',
   drainTimeout:
-    'How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and then deletes pods whose eviction is refused. Default: `2h`.',
+    'How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted. Default: `2h`.',
   drainPodSelector:
     "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: all.",
   updateTimeout: 'How long `prepare` may take, and `apply` together with the reboot. Default: `20m`.',
@@ -67,7 +68,7 @@ export function describedForPools({ policySchema, keyRows }: PolicyTable): Schem
     ];
     return { ...changed, description: sentences.join(' ') };
   };
-  const result = visit(policySchema as Schema, '');
+  const result = visit(policySchema, '');
   if (unused.size > 0) throw new Error(`a policy has no field ${[...unused].join(', ')}`);
   return result;
 }

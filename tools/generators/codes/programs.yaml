@@ -1,0 +1,177 @@
+# Sections of docs/reference/codes.md. `Section` in ../src/pages/codes.ts describes the keys.
+
+- heading: '## Errors of the plugin'
+  intro: |
+    A command of `kubectl inplace` that fails prints a code, the place, the cause and a line of help. A command can also fail with a
+    [reason code](#why-a-node-or-pool-waits), such as `NODES_FAILED`.
+
+- heading: '### Commands and clusters'
+  codes:
+    USAGE:
+      meaning: A command, flag or argument is wrong.
+      fix: Run the command with `--help`.
+    ACCESS_MISSING:
+      meaning: You lack an RBAC permission that the command needs.
+      fix: Ask for the permission that the message names.
+    POOL_UNKNOWN:
+      meaning: No pool has this name.
+      fix: List the pools with `kubectl inplace status`.
+    NODE_UNKNOWN:
+      meaning: The node does not exist, or is in no pool that fits the command.
+      fix: Check the name of the node.
+    SHOOT_UNKNOWN:
+      meaning: The Shoot was not found.
+      fix: Check the name and `-n`. Use the kubeconfig of the garden, not that of the Shoot.
+    PROFILE_UNKNOWN:
+      meaning: The Shoot's CloudProfile was not found, or Gardener has not merged it with its parent yet.
+      fix: Pass it with `--cloudprofile`, or try again.
+    NO_MACHINES:
+      meaning: The command needs MachineDeployments, and this cluster has none.
+      fix: Use the kubeconfig of the seed.
+    NOT_MANUAL:
+      meaning: The command is for manual pools, and something else selects the nodes of this pool.
+      fix: Follow the rollout with `kubectl inplace status`.
+    NO_CANDIDATE:
+      meaning: The node is not labeled as needing an update yet.
+      fix: Try again in a moment.
+    NOT_FAILED:
+      meaning: '`retry` was given a node whose update has not failed.'
+      fix: Run `kubectl inplace explain NODE`.
+    NOT_SUPPORTED:
+      meaning: The program that runs the pool with `runNodeRollout` does not support this command.
+      fix: Follow the help in the message.
+    NOT_CONFIRMED:
+      meaning: The command needs your confirmation, and did not get it.
+      fix: Without a terminal, add `--yes`.
+    POLICY_INVALID:
+      meaning: The policy is invalid, or has a field that this pool does not allow.
+      fix: Correct the [field](policy.md) that the message names.
+    NOT_A_NODE:
+      meaning: '`set-aside` was given a workload with a reason that applies only to nodes.'
+      fix: Use `--because accepted`.
+    NOT_IN_SERVICE:
+      meaning: '`set-aside` can accept a node as it is only if the node is in service and needs no update.'
+      fix: Choose another reason.
+    UPDATE_RUNNING:
+      meaning: '`set-aside` was given a node whose update is still running.'
+      fix: Wait until the update has finished or failed.
+    TOO_MANY_SET_ASIDE:
+      meaning: The pool already has the maximum number of nodes set aside.
+      fix: Undo `set-aside` for some nodes.
+    STATE_UNKNOWN:
+      meaning: '`status --wait` cannot tell whether a pool is complete.'
+      fix: Check the pool's name, and that its controller is running.
+    TIMED_OUT:
+      meaning: '`status --wait` reached its timeout.'
+      fix: Run it again, or look for the cause with `kubectl inplace explain`.
+    SERVER:
+      meaning: "Shown in place of a rule's id: the garden's API server refused the Shoot."
+      fix: Correct what the server's message names.
+    UNEXPECTED:
+      meaning: The plugin has a bug.
+      fix: Report it, with the command that you ran.
+
+- heading: '### Input files'
+  codes:
+    FILE_UNREADABLE:
+      meaning: The file cannot be read.
+      fix: Pass a readable file, or `-` for standard input.
+    NOT_TEXT:
+      meaning: The file is not text, for example because it is compressed.
+      fix: Unpack or convert the file.
+    NOT_YAML:
+      meaning: The file is not valid YAML or JSON.
+      fix: Correct the syntax.
+    NO_OBJECT:
+      meaning: The file or folder contains no object.
+      fix: Check the path. For a policy with only defaults, write `{}`.
+    NOT_AN_OBJECT:
+      meaning: The file has a list or a single value where an object is expected.
+      fix: Pass a Kubernetes object.
+    SEVERAL_OBJECTS:
+      meaning: The command needs one object, and several match.
+      fix: Pass only one, or add its name and namespace.
+    WRONG_KIND:
+      meaning: The object has another `kind` than the command needs.
+      fix: Pass the kind that the message names.
+    STRUCTURE:
+      meaning: A field is missing or has the wrong type.
+      fix: List all errors of the file with `kubectl inplace validate`.
+    NO_POD:
+      meaning: The file has neither a Pod nor a pod template.
+      fix: Pass a Pod, or a workload such as a Deployment.
+    NO_PODS:
+      meaning: The files for `drain-check` contain no Pod on the nodes to check.
+      fix: Export the pods too.
+    TOO_LARGE:
+      meaning: An object is too large, or the objects do not fit into memory.
+      fix: Export fewer objects, or set `NODE_OPTIONS=--max-old-space-size` to the value in the message.
+
+- heading: '### Requests to the API server'
+  intro: |
+    If a request fails, the code is the `reason` that Kubernetes gave, such as `Unauthorized`, `Forbidden`, `NotFound` or `Conflict`.
+    The client adds these reasons of its own. In the libraries, they are the `reason` of a `KubeError`.
+  codes:
+    ClientConfiguration:
+      meaning: The kubeconfig cannot be used.
+      fix: Correct it, or pass another with `--kubeconfig`.
+    ClientCredentials:
+      meaning: The credentials could not be loaded.
+      fix: Check the user in the kubeconfig, and its credential plugin.
+    ClientRequest:
+      meaning: The request is invalid, and was not sent.
+      fix: Correct what the message names.
+    ClientResponse:
+      meaning: The response is not JSON, or is too large.
+      fix: Check the server's address and any proxy.
+    ClientAborted:
+      meaning: The caller canceled the request.
+    ClientClosed:
+      meaning: The client has been closed.
+    ClientNetwork:
+      meaning: The connection to the server failed.
+      fix: Check the server's address and any proxy.
+    ClientTimeout:
+      meaning: The server did not answer in time.
+      fix: Check the server, or raise `--request-timeout`.
+
+- heading: '## Why a program exits'
+  intro: |
+    The controller, the webhook, the node agent and `kubectl inplace roll` print these codes when they cannot start or continue.
+  codes:
+    ARGUMENTS_INVALID:
+      meaning: The command line is wrong.
+      fix: Run the program with `--help`.
+    CONFIG_UNREADABLE:
+      meaning: The configuration file cannot be read.
+      fix: Check the path after `--config`.
+    CONFIG_NOT_YAML:
+      meaning: The configuration file is not valid YAML.
+      fix: Correct the syntax.
+    CONFIG_INVALID:
+      meaning: A key of the configuration, or an option of a library function, is unknown, missing or invalid.
+      fix: Correct the [key](configuration.md) that the message names.
+    FILE_UNREADABLE:
+      meaning: A file that the program needs cannot be read.
+      fix: Check that the file exists and is readable.
+    CERTIFICATE_INVALID:
+      meaning: The certificate or its key cannot be used.
+      fix: Use a certificate and its matching key, both in PEM format.
+    PORT_UNUSABLE:
+      meaning: The program cannot listen on a port.
+      fix: Use another port.
+    ACCESS_MISSING:
+      meaning: The program lacks RBAC permissions.
+      fix: Grant the permissions that the message lists.
+    LEASE_MISSING:
+      meaning: The pool's Lease does not exist, and the program may not create it.
+      fix: Apply the manifests again, or create an empty Lease with that name.
+    RIVAL_CONTROLLER:
+      meaning: machine-controller-manager works on the same machines as this project's controller.
+      fix: Stop one of the two.
+    AGENT_RUNNING:
+      meaning: Another agent is running on the node with the same `root`.
+      fix: Stop the other agent first.
+    START_FAILED:
+      meaning: Any other failure at startup, such as a webhook that cannot fill its caches in time.
+      fix: Read the program's log.

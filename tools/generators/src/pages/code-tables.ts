@@ -1,0 +1,89 @@
+// Reads the codes that the packages describe themselves, in a table or in doc comments.
+import { join } from 'node:path';
+import { blockerCodes } from '@gardener-inplace/rollout';
+import { sentence } from '../markdown.js';
+import { root } from '../output.js';
+import { importSources } from '../schemas/import-sources.js';
+import { documentedStrings, readSource } from './package-sources.js';
+
+export interface Description {
+  readonly meaning: string;
+  /** What to do, if anything. */
+  readonly fix?: string | undefined;
+}
+
+export type CodeRow = readonly [code: string, description: Description];
+
+type BlockerCode = keyof typeof blockerCodes;
+
+/** The plugin prints a blocker's `help` next to the cause and a command. These replace the ones that are unclear on their own. */
+const fixes: Readonly<Record<string, string>> = {
+  AGENT_TOO_OLD: 'Upgrade the agent, or remove the key or variable from the pool.',
+  BLOCKED: 'Remove the cause that `kubectl inplace explain` names.',
+  BUDGET_IN_USE: 'Wait until the other pods of the PodDisruptionBudget are ready.',
+  BUDGET_USED_UP: 'Get the other pods of the PodDisruptionBudget ready again.',
+  CHECK_FAILED: 'Fix what the check reports. The rollout continues once the check passes.',
+  CONTROL_PLANE: 'Wait, or repair the unhealthy node. Control plane nodes are updated one at a time.',
+  DRAIN_GIVEN_UP: 'Find out why the pods could not leave. The node is uncordoned next.',
+  HELD: 'Wait for the hold to expire, or run `kubectl inplace release NODE`.',
+  HELD_BY_POD: 'Wait for the pod, or remove its annotation.',
+  IMPOSSIBLE_BUDGET: "Add replicas, or wait for the workload's operator to move the pod.",
+  LIMIT_PER_LABEL: 'Wait until one of those nodes is back in service.',
+  MANUAL: 'Run `kubectl inplace select NODE`, or `kubectl inplace roll` for a whole pool of a Shoot.',
+  NODE_LOST: 'Bring the node back, or run `kubectl inplace set-aside NODE --because gone`.',
+  NODE_WORSE: 'Repair the node, which needs no retry. Or continue without it, with `kubectl inplace set-aside`.',
+  NOTHING_TO_SELECT: "If this lasts, check that the controller is running. If the pool has no nodes, check the pool's selector.",
+  NO_FREE_SLOT: 'Wait, or raise `maxUnavailable`. If you select the nodes, raise `manualMaximumParallel`.',
+  NO_REPORT: 'If this lasts for minutes, run `journalctl -u gardener-inplace-node-agent` on the node.',
+  PAUSED: 'Run `kubectl inplace resume POOL`.',
+  RECORD_UNREADABLE: 'Upgrade, or [remove the stored state](../troubleshoot.md#the-stored-state-is-damaged).',
+  SELECTION: 'In a manual pool, run `kubectl inplace select NODE` or `kubectl inplace roll`.',
+  SET_ASIDE: 'To include the node again, run `kubectl inplace set-aside NODE --undo`.',
+  SEVERAL_BUDGETS: 'Change the selectors so that only one PodDisruptionBudget covers the pod.',
+  TWO_ETCD_MEMBERS: 'Add a third member, or [accept the outage](../behavior/rollouts.md#control-plane-nodes).',
+} satisfies Partial<Record<BlockerCode, string>>;
+
+/** A trait decides the group of a code. Without one, what its wait needs does. */
+const groupOf = ({ needs, traits = [] }: (typeof blockerCodes)[BlockerCode]): string =>
+  traits.find((trait) => trait === 'urgent' || trait === 'planned') ?? needs;
+
+function blockers(group: string): CodeRow[] {
+  const noAction = [blockerCodes.START.help, blockerCodes.DONE.help];
+  return Object.entries(blockerCodes)
+    .filter(([, entry]) => groupOf(entry) === group)
+    .map(([code, { meaning, help }]) => {
+      const usualFix = noAction.includes(help) ? undefined : sentence(help);
+      return [code, { meaning: sentence(meaning), fix: fixes[code] ?? usualFix }];
+    });
+}
+
+/** The table is private to its file, so its rows are read from the text. */
+function progress(): CodeRow[] {
+  const rows = readSource('validation/src/form/update-progress.ts').text.matchAll(/^ +([A-Z_]+): \['(\w+)', '(.+)'\],$/gm);
+  return [...rows].map(([, code = '', state, meaning]) => [code, { meaning: `${meaning} The state is \`${state}\`.` }]);
+}
+
+/** The tables of the packages, by the name that a section uses. */
+export async function codeTables(): Promise<Readonly<Record<string, readonly CodeRow[]>>> {
+  const { failureCodes } = (await importSources(join(root, 'packages/node-agent/src/problems'), 'failure-codes.ts')) as {
+    readonly failureCodes: Readonly<Record<string, Description & { readonly mode: string }>>;
+  };
+  const failures = (wanted: string): CodeRow[] => Object.entries(failureCodes).filter(([, { mode }]) => mode === wanted || mode === 'both');
+  return {
+    ...Object.fromEntries(
+      Object.values(blockerCodes)
+        .map(groupOf)
+        .map((group) => [group, blockers(group)]),
+    ),
+    'pool failures': failures('pool'),
+    'config failures': failures('config'),
+    progress: progress(),
+  };
+}
+
+/** The members of a file's union types that have a doc comment: `Meaning.` or `Meaning. Fix: What to do.` */
+export const unionMembers = (path: string): CodeRow[] =>
+  documentedStrings(readSource(path), /\|/).map(({ value, comment }) => {
+    const [meaning = '', fix] = comment.split(' Fix: ');
+    return [value, { meaning, fix }];
+  });
