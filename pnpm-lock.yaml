@@ -128,9 +128,18 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../../packages/api
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../../packages/validation
+      '@gardener-inplace/worker-pool':
+        specifier: workspace:^
+        version: link:../../packages/worker-pool
       esbuild:
         specifier: 0.27.7
         version: 0.27.7

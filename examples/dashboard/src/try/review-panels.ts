@@ -1,0 +1,65 @@
+import type { UpdateStep } from '@gardener-inplace/validation';
+import type { PoolFate, PoolImpact, Trigger } from '@gardener-inplace/worker-pool';
+import { h, type VNode } from 'vue';
+import { badge, hint, list, panel } from './elements.js';
+import { describeError, type PoolPath, type Review } from './review-texts.js';
+
+const fates: Readonly<Record<PoolFate, string>> = {
+  inPlaceAuto: 'The nodes are updated in place.',
+  inPlaceManual: 'The nodes are updated in place when you select them.',
+  rolled: 'The machines are replaced.',
+  untouched: 'No update is rolled out.',
+  added: 'The pool is created.',
+  removed: 'The pool and its machines are deleted.',
+  undecided: 'The effect is unknown.',
+};
+
+function headline({ errors, notes }: Review): (VNode | string)[] {
+  if (errors.length > 0) return [badge('Refused', 'bad'), ' The Shoot breaks these rules:'];
+  if (notes.length > 0) return [badge('Partly checked', 'warning'), ' The Shoot breaks none of the rules that could be checked.'];
+  return [badge('Allowed', 'good'), ' The change breaks no rule.'];
+}
+
+const verdict = (review: Review): VNode =>
+  panel('Verdict', [
+    h('p', { role: 'status' }, headline(review)),
+    list(review.errors, describeError),
+    ...review.notes.map((note) => hint(`Note: ${note}.`)),
+  ]);
+
+const describeTrigger = ({ path, before = 'not set', after = 'not set' }: Trigger): string => `${path}: ${before} → ${after}`;
+
+const poolImpact = ({ pool, fate, drains, triggers, atOnce, unreached, shrinks = [], providerDecides = [], error }: PoolImpact) => [
+  h('p', [h('strong', pool), ' ', badge(fate), ` ${fates[fate]}`, drains && ' Each node is drained first.']),
+  ...triggers.map((each) => hint(describeTrigger(each))),
+  ...atOnce.map((each) => hint(`Applied without a drain: ${describeTrigger(each)}`)),
+  ...unreached.map((each) => hint(`Applied to new machines only: ${describeTrigger(each)}`)),
+  ...shrinks.map((path) => hint(`May delete machines: ${path}`)),
+  ...providerDecides.map((path) => hint(`May replace machines, depending on the provider: ${path}`)),
+  error && hint(error.detail),
+];
+
+const impact = ({ pools, errors }: Review): VNode =>
+  panel('Impact', [
+    errors.length > 0 && hint('A refused change has no effect. If it were accepted:'),
+    list(pools, poolImpact) ?? hint('The Shoot has no worker pool.'),
+  ]);
+
+const step = ({ kubernetes, image, expired }: UpdateStep): VNode =>
+  h('li', `Kubernetes ${kubernetes} on ${image.name} ${image.version}${expired ? ` (expired: ${expired.join(', ')})` : ''}`);
+
+function poolPath({ pool, possible, steps, reasons }: PoolPath): VNode[] {
+  const title = (text: string): VNode => h('p', [h('strong', pool), ` ${text}`]);
+  if (!possible) return [title('cannot reach these versions in place:'), ...reasons.map(({ detail, rule }) => hint(`${detail} (${rule})`))];
+  return [
+    title(steps.length === 1 ? 'needs one update:' : `needs ${steps.length} updates, one after the other:`),
+    h('ol', steps.map(step)),
+  ];
+}
+
+function updatePaths({ paths }: Review): VNode {
+  if (paths === undefined) return hint('To see a path, fill in the current Shoot and its CloudProfile.');
+  return list(paths, poolPath) ?? hint('No in-place pool changes its Kubernetes or OS version.');
+}
+
+export const reviewPanels = (review: Review): VNode[] => [verdict(review), impact(review), panel('Update path', [updatePaths(review)])];

@@ -1,0 +1,51 @@
+import { computed, defineComponent, h, reactive, ref, type VNode } from 'vue';
+import { badge, button, hint, list, panel } from './elements.js';
+import { reviewPanels } from './review-panels.js';
+import { type Field, type InputProblem, reviewTexts } from './review-texts.js';
+import { shootExamples } from './shoot-examples.js';
+
+const fields: readonly Field[] = ['shoot', 'old', 'cloudProfile'];
+
+const titles: Readonly<Record<Field, string>> = { shoot: 'Changed Shoot', old: 'Current Shoot', cloudProfile: 'CloudProfile' };
+
+const problemPanel = (problems: readonly InputProblem[]): VNode =>
+  panel('Verdict', [
+    h('p', { role: 'status' }, [badge('Invalid', 'bad'), ' Correct the input to get a verdict:']),
+    list(problems, ({ field, message }) => [h('strong', `${titles[field]}: `), message]),
+  ]);
+
+/** An editor for a Shoot, with the verdict, the impact on each pool and the update path. */
+export const ShootChecker = defineComponent(() => {
+  const texts = reactive({ ...shootExamples['New OS version'] });
+  const shown = ref<Field>('shoot');
+  const result = computed(() => reviewTexts(texts, new Date()));
+
+  const tab = (field: Field): VNode => button(titles[field], () => (shown.value = field), { 'aria-pressed': shown.value === field });
+
+  const editor = (field: Field): VNode =>
+    h('textarea', {
+      'aria-label': titles[field],
+      hidden: shown.value !== field,
+      value: texts[field],
+      onInput: ({ target }: Event) => (texts[field] = (target as HTMLTextAreaElement).value),
+      wrap: 'off',
+      // A browser may send a field to a service to check its spelling.
+      spellcheck: false,
+      autocapitalize: 'off',
+      autocomplete: 'off',
+    });
+
+  const examples = (): VNode[] =>
+    Object.entries(shootExamples).map(([label, example]) => button(label, () => Object.assign(texts, example)));
+
+  return () =>
+    h('div', { class: 'try' }, [
+      h('div', { class: 'row wide' }, [hint('Load an example:'), ...examples()]),
+      h('div', { class: 'column' }, [
+        h('div', { class: 'row tabs' }, fields.map(tab)),
+        ...fields.map(editor),
+        shown.value === 'shoot' && h('div', [button('Copy to the current Shoot', () => (texts.old = texts.shoot))]),
+      ]),
+      h('div', { class: 'column' }, 'problems' in result.value ? [problemPanel(result.value.problems)] : reviewPanels(result.value)),
+    ]);
+});
