@@ -42,6 +42,20 @@ updates:
       - dependency-name: 'knip'
         update-types: [version-update:semver-major, version-update:semver-minor]
 
+  # The site has a lock file of its own.
+  - package-ecosystem: npm
+    directory: /site
+    schedule:
+      interval: monthly
+    cooldown:
+      default-days: 7
+    groups:
+      site:
+        update-types: [minor, patch]
+    ignore:
+      - dependency-name: '*'
+        update-types: [version-update:semver-major]
+
   - package-ecosystem: docker
     directory: /
     schedule:

@@ -20,7 +20,8 @@ const program =
 /** @type {Readonly<Record<string, Check>>} */
 export const checks = {
   format: { about: 'formatting, which `npx oxfmt` corrects', run: program('node_modules/oxfmt/bin/oxfmt', '--check'), isQuick: true },
-  lint: { about: 'oxlint, with types', run: program('node_modules/oxlint/bin/oxlint'), isQuick: true },
+  // The check of the site lints that folder, after it has installed the types that it needs.
+  lint: { about: 'oxlint, with types', run: program('node_modules/oxlint/bin/oxlint', '--ignore-pattern', '/site/**'), isQuick: true },
   packages: { about: 'the tarballs, as a user installs and loads them', run: program('scripts/check-packages.mjs') },
   generated: { about: 'generated files are up to date', run: (_args, stdio) => checkGenerated(stdio) },
   api: { about: 'no export, command, flag or configuration key is lost', run: program('tools/public-api/dist/main.js') },

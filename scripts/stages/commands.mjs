@@ -7,6 +7,7 @@ import { generate } from './generate.mjs';
 import { jestFlags } from './jest.mjs';
 import { packCommand } from './pack.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
+import { lintSite, prepareSite } from './site.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
 import { test, testAll } from './test.mjs';
 
@@ -37,10 +38,15 @@ const docs = async (args) =>
   (args.includes('--form') ? 0 : await agentBinary([])) ||
   launch('docs', 'tools/docs/dist/main.js', args);
 
+const site = async (args) => (await prepareSite()) || launch('site', 'site/.tsbuild/main.js', args);
+
+const checkSite = async (args) => (await prepareSite()) || (await lintSite()) || suite('site')(args);
+
 /** What `npm run check` can run. */
 const singles = {
   ...Object.fromEntries(Object.entries(checks).map(([name, { about, run }]) => [name, { about, run: afterBuild(name, run) }])),
   docs: { about: 'the form of every page, and the blocks of the manual', run: docs },
+  site: { about: "the manual's site in Chromium: links, pictures, search and the interactive pages", run: checkSite },
   explore: { about: 'the invariants, in every state of small pools', run: program('explore', 'tests/explore') },
   oracle: { about: "our answers against those of upstream's Go libraries", run: program('oracle', 'tests/oracle') },
   'server-conformance': { about: 'test-cluster against a real kube-apiserver', run: suite('server-conformance') },
@@ -90,6 +96,7 @@ export const commands = {
   'control-plane': program('control-plane', 'tests/cluster/control-plane'),
   playground: program('playground', 'examples/playground'),
   dashboard: program('dashboard', 'examples/dashboard'),
+  site,
   'agent-binary': agentBinary,
   pack: packCommand,
   upkeep,

@@ -22,11 +22,15 @@ const isInstalled = (hash) =>
   readFileSync(stamp(), 'utf8') === hash &&
   workspaces().every((folder) => !hasDependencies(folder) || existsSync(inRoot(folder, 'node_modules')));
 
+/** @param {Parameters<typeof run>[2]} options */
+export const pnpmInstall = (options) =>
+  run('npx', ['-y', readJson(inRoot('package.json')).packageManager, 'install', '--frozen-lockfile'], options);
+
 /** Installs the dependencies of the lock file through the pnpm that package.json names; nothing to do costs nothing. */
 export const install = async (stdio) => {
   const hash = wanted();
   if (isInstalled(hash)) return 0;
-  const code = await run('npx', ['-y', readJson(inRoot('package.json')).packageManager, 'install', '--frozen-lockfile'], { stdio });
+  const code = await pnpmInstall({ stdio });
   if (code === 0) writeFileSync(stamp(), hash);
   return code;
 };

@@ -16,7 +16,7 @@ import { listOf } from '../values.js';
  * ```ts
  * const shoot = advanceRotations(current, '2025-01-01T00:00:00Z');
  * ```
- * @param now RFC 3339; recorded as the end of the first half
+ * @param time RFC 3339; recorded as the end of the first half
  * @source Gardener, `patchShootStatusOperationSuccess`
  */
 export function advanceRotations(shootInput: Input<Shoot>, time: string | Date): Shoot {

@@ -1,0 +1,23 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { DefaultTheme } from 'vitepress';
+
+/** The sidebar is the list "All pages" of docs/README.md: a group for each of its headings. */
+export function readSidebar(content: string): DefaultTheme.SidebarItem[] {
+  const [, contents = ''] = readFileSync(join(content, 'index.md'), 'utf8').split('\n## All pages\n');
+  const groups = contents
+    .split('\n### ')
+    .slice(1)
+    .map((section, index) => ({
+      text: section.slice(0, section.indexOf('\n')),
+      collapsed: index > 0,
+      items: [...section.matchAll(/^- \[(.+?)\]\(\.(\/.+?)\)/gm)].map(([, text = '', link = '']) => ({ text, link })),
+    }));
+
+  const listed = groups.flatMap(({ items }) => items.map(({ link }) => link));
+  const missing = readdirSync(content, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md') && path !== 'index.md' && !path.startsWith('repository/'))
+    .filter((path) => !listed.includes(`/${path}`));
+  if (missing.length > 0) throw new Error(`Add these pages to "All pages" in docs/README.md: ${missing.join(', ')}`);
+  return groups;
+}

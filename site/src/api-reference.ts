@@ -1,0 +1,84 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import {
+  Application,
+  Converter,
+  type DeclarationReflection,
+  KindRouter,
+  OptionDefaults,
+  type ProjectReflection,
+  ReflectionKind,
+} from 'typedoc';
+import { content, repository, site } from './folders.js';
+
+interface Manifest {
+  readonly name: string;
+  readonly exports: Readonly<Record<string, string | { readonly '@gardener-inplace/source'?: string }>>;
+}
+
+/** The source of each entry, with the name by which programs import it. Only our own packages may import `/internal`. */
+function readEntries(): Map<string, string> {
+  const entries = new Map<string, string>();
+  for (const folder of readdirSync(join(repository, 'packages')).map((name) => join(repository, 'packages', name))) {
+    const { name, exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
+    for (const [key, target] of Object.entries(exports)) {
+      const source = typeof target === 'string' ? undefined : target['@gardener-inplace/source'];
+      if (source !== undefined && key !== './internal') entries.set(join(folder, source), name + key.slice(1));
+    }
+  }
+  return entries;
+}
+
+/** typedoc's own check cannot be limited to exports: it also asks for a comment on every method. */
+function warnOfBareExports(app: Application, project: ProjectReflection): void {
+  for (const each of (project.children ?? []).flatMap((entry) => entry.children ?? [])) {
+    const hasComment = [each, ...each.getAllSignatures()].some((part) => part.hasComment());
+    if (!hasComment && !each.isReference()) app.logger.warn(`${each.getFriendlyFullName()} needs a doc comment`);
+  }
+}
+
+/** Lists the exports in Markdown, so that the manual's search finds them. */
+function listExports(app: Application, project: ProjectReflection, base: string): string {
+  const router = new KindRouter(app);
+  router.buildPages(project);
+  // Without a target, VitePress would look for a page of its own.
+  const link = (to: DeclarationReflection, text: string) => `<a href="${base}api/${router.getFullUrl(to)}" target="_self">${text}</a>`;
+  const section = (entry: DeclarationReflection): string => {
+    const names = (entry.children ?? []).toSorted((a, b) => a.name.localeCompare(b.name, 'en')).map((each) => link(each, each.name));
+    const all = `<details><summary>Exports by name</summary>${names.join(', ')}</details>`;
+    return `## ${entry.name}\n\n${link(entry, 'Open the reference')}\n\n${all}`;
+  };
+  return (project.children ?? []).map(section).join('\n\n');
+}
+
+/** Writes typedoc's pages, which the site serves below `api/`. Returns the Markdown that links to them. */
+export async function writeApiReference(base: string): Promise<string> {
+  const entries = readEntries();
+  const app = await Application.bootstrap({
+    name: 'gardener-inplace API',
+    entryPoints: [...entries.keys()],
+    tsconfig: join(site, 'typedoc.tsconfig.json'),
+    readme: 'none',
+    navigationLinks: { Manual: base },
+    disableSources: true,
+    excludeExternals: true,
+    // The build checks the types, with a newer compiler.
+    skipErrorChecking: true,
+    blockTags: [...OptionDefaults.blockTags, '@source', '@pattern'],
+    modifierTags: [...OptionDefaults.modifierTags, '@open', '@defaulted', '@integer', '@quantities'],
+    validation: { notExported: false },
+    logLevel: 'Warn',
+  });
+  app.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
+    if (!reflection.kindOf(ReflectionKind.Module)) return;
+    const file = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile().fileName;
+    reflection.name = entries.get(file ?? '') ?? reflection.name;
+  });
+  const project = await app.convert();
+  if (project === undefined) throw new Error('typedoc could not read the packages; see its messages above');
+  app.validate(project);
+  warnOfBareExports(app, project);
+  await app.generateDocs(project, join(content, 'public/api'));
+  if (app.logger.hasWarnings() || app.logger.hasErrors()) throw new Error('Correct the doc comments that typedoc names above.');
+  return listExports(app, project, base);
+}

@@ -1,0 +1,53 @@
+import { once } from 'node:events';
+import { rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { parseArgs } from 'node:util';
+import sirv from 'sirv';
+import { build } from 'vitepress';
+import { writeApiReference } from './api-reference.js';
+import { writeContent } from './content.js';
+import { content, output, site } from './folders.js';
+
+const usage = `Usage: npm run site -- [--serve] [--base /PATH/]
+
+Builds the manual into site/dist.
+
+  --serve  then serves it on a free port of this machine
+  --base   the path below which the site is published. Default: /`;
+
+/** VitePress's own server listens on every interface. */
+async function serve(base: string): Promise<void> {
+  const files = sirv(output, { dev: true });
+  const server = createServer((request, response) => {
+    const { url = '' } = request;
+    request.url = url.slice(base.length - 1);
+    if (url.startsWith(base)) files(request, response);
+    else response.writeHead(404).end(`The manual is below ${base}`);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  console.log(`The manual is at http://127.0.0.1:${(server.address() as AddressInfo).port}${base}\nPress Ctrl-C to stop.`);
+}
+
+async function main(): Promise<void> {
+  const { values } = parseArgs({ options: { serve: { type: 'boolean' }, base: { type: 'string' }, help: { type: 'boolean' } } });
+  const { base = '/' } = values;
+  if (values.help) return console.log(usage);
+  if (!/^\/([\w.-]+\/)*$/.test(base)) throw new Error(`--base takes a path that starts and ends with a slash, not "${base}"`);
+
+  rmSync(content, { recursive: true, force: true });
+  writeContent({
+    'shoot-checker': '<ClientOnly><ShootChecker /></ClientOnly>',
+    'node-stepper': '<ClientOnly><NodeStepper /></ClientOnly>',
+    exports: await writeApiReference(base),
+  });
+  await build(site, { base });
+  if (values.serve) await serve(base);
+  else console.log('The site is in site/dist. To read it, run: npm run site -- --serve');
+}
+
+await main().catch((error: unknown) => {
+  console.error(error instanceof Error ? error.message : error);
+  // VitePress leaves its workers running after an error.
+  process.exit(1);
+});
