@@ -1,4 +1,4 @@
-# One image for the controller, the webhook, the conductor and the agent's installer: see docs/install.md.
+# One image for the controller, the webhook, the conductor and the agent's installer: see docs/start/build-the-image.md.
 ARG BUILD_BASE
 ARG BASE
 

@@ -1,4 +1,4 @@
-// Installs packages of this clone into the project in the current folder. See docs/getting-started.md.
+// Installs packages of this clone into the project in the current folder. See docs/start/use-a-library.md.
 import { installCommand } from './stages/pack.mjs';
 import { requireNode } from './stages/require-node.mjs';
 

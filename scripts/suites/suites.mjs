@@ -87,7 +87,7 @@ export const suites = [
   },
   {
     name: 'manual',
-    after: 'docs/{install,webhook,operate}.md, metrics, alerts',
+    after: 'pages with `cluster: real`, metrics, alerts',
     command: 'npm run check -- docs --only real-cluster',
     builds: [controlPlane],
   },

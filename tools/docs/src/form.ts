@@ -15,6 +15,7 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
     const found: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
       ...page.lines.map((text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const),
+      ...(isManual(page.path) ? page.lines : []).map((text, index) => [index + 1, historyProblem(text)] as const),
       ...page.links.map(({ line, target }) => [line, linkProblem(target, page, pages, exists)] as const),
       ...(isManual(page.path) ? page.blocks : []).map((block) => [block.line, blockProblem(block, exists, read)] as const),
     ];
@@ -25,6 +26,14 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
 /** Markdown cannot wrap the row of a table, and its cells need room for whole sentences. */
 const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
   length > width && !isRow ? `the line is ${length} characters wide; the limit is ${width}` : undefined;
+
+const commitHash = /(?:`|commit )(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)`?/;
+const pastRelease = /\b(?:earlier releases?|new since)\b/i;
+
+function historyProblem(text: string): string | undefined {
+  const found = commitHash.exec(text) ?? pastRelease.exec(text);
+  return found === null ? undefined : `"${found[0]}" is history; describe the product as it is today`;
+}
 
 function lengthProblem({ path, lines: { length } }: Page): string | undefined {
   const [least, most] = [readmeLines.least, path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage];

@@ -13,6 +13,7 @@ it.each([
   ['a full line', 'x'.repeat(120)],
   ['links that resolve', '# Top\n[a](#top) [b](b.md#the-roll-command)\n[c](../docs/b.md) [d](https://example.org)'],
   ['a wide row of a table', `| a | b |\n| - | - |\n| a | ${'x'.repeat(120)} |`],
+  ['a number and a word that look like hashes', '`1048576` is `defaced`'],
   ['a link in code', '`[a](gone.md)`'],
   ['a command that the covering file has', '```sh covered-by=docs/b.md\nnpm test  # everything\n```'],
   ['a file in any language', '```ini file=a.service\n```'],
@@ -23,6 +24,8 @@ it.each([
 it.each([
   [':2: the line is 121', `\n${'x'.repeat(121)}`],
   [':1: the line is 121', `| ${'x'.repeat(117)} |`],
+  ['"`19d03a0`" is history', 'An agent from `19d03a0` ignores it.'],
+  ['"Earlier releases" is history', 'Earlier releases ignored them.'],
   ['docs/gone.png does not exist', '![a](gone.png)'],
   ['docs/gone.md does not exist', '[a]\n\n[a]: ../docs/gone.md'],
   ['docs/b.md has no heading #gone', '[a](b.md#gone)'],
