@@ -1,23 +1,11 @@
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { slug } from 'github-slugger';
-import { defineConfig, type MarkdownRenderer } from 'vitepress';
+import { defineConfig } from 'vitepress';
+import { extendMarkdown, renderForSearch } from './markdown.js';
 import { readSidebar } from './sidebar.js';
 
 const content = fileURLToPath(new URL('../.cache/content', import.meta.url));
-
-/** Renders what GitHub renders: diagrams, and `{{` as text. The attributes of a fence are for tools/docs. */
-function asOnGitHub(markdown: MarkdownRenderer): void {
-  const { rules } = markdown.renderer;
-  const { fence } = rules;
-  rules.fence = (tokens, index, ...rest) => {
-    const token = tokens[index]!;
-    token.info = token.info.replace(/\s.*/, '');
-    if (token.info === 'mermaid') return `<Diagram source="${markdown.utils.escapeHtml(token.content)}" />`;
-    return fence!(tokens, index, ...rest);
-  };
-  rules.code_inline = (tokens, index) => `<code v-pre>${markdown.utils.escapeHtml(tokens[index]!.content)}</code>`;
-}
 
 /** Readers paste their Shoots here, so the browser is told to contact no other host and to run no other script. */
 function withSecurityPolicy(html: string): string {
@@ -34,9 +22,6 @@ function withSecurityPolicy(html: string): string {
   return html.replace('<head>', `<head><meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">`);
 }
 
-/** The first page only repeats the titles of the others. */
-const isSearched = (page: string): boolean => !/^(index\.md|architecture\.md|maintainers\/|repository\/(?!SECURITY))/.test(page);
-
 export default defineConfig({
   title: 'gardener-inplace',
   description: 'Update Kubernetes nodes in place, with or without Gardener',
@@ -45,10 +30,11 @@ export default defineConfig({
   outDir: 'dist',
   cacheDir: '.cache/vitepress',
   metaChunk: true,
-  markdown: { anchor: { slugify: (heading) => slug(heading) }, attrs: { disable: true }, config: asOnGitHub },
+  markdown: { anchor: { slugify: (heading) => slug(heading) }, attrs: { disable: true }, config: extendMarkdown },
   transformHtml: withSecurityPolicy,
   transformPageData: ({ relativePath, frontmatter }) => {
-    if (relativePath.startsWith('try/')) frontmatter['aside'] = false;
+    // Not `aside: false`: the outline's scroll timer throws if it fires after the outline is removed.
+    if (relativePath.startsWith('try/')) frontmatter['pageClass'] = 'interactive';
   },
   vite: {
     // The interactive pages come from examples/dashboard, which has a copy of Vue of its own.
@@ -64,9 +50,7 @@ export default defineConfig({
     ],
     sidebar: readSidebar(content),
     outline: [2, 3],
-    search: {
-      provider: 'local',
-      options: { _render: (source, env, markdown) => (isSearched(env.relativePath) ? markdown.render(source, env) : '') },
-    },
+    // The detailed view would run the interactive pages, and knows no rows.
+    search: { provider: 'local', options: { _render: renderForSearch, detailedView: false } },
   },
 });

@@ -4,6 +4,7 @@ import {
   Application,
   Converter,
   type DeclarationReflection,
+  JSX,
   KindRouter,
   OptionDefaults,
   type ProjectReflection,
@@ -74,6 +75,8 @@ export async function writeApiReference(base: string): Promise<string> {
     const file = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile().fileName;
     reflection.name = entries.get(file ?? '') ?? reflection.name;
   });
+  // Without it, browsers ask for /favicon.ico, which is outside the site.
+  app.renderer.hooks.on('head.end', () => JSX.createElement('link', { rel: 'icon', href: 'data:,' }));
   const project = await app.convert();
   if (project === undefined) throw new Error('typedoc could not read the packages; see its messages above');
   app.validate(project);

@@ -8,6 +8,9 @@ const fields: readonly Field[] = ['shoot', 'old', 'cloudProfile'];
 
 const titles: Readonly<Record<Field, string>> = { shoot: 'Changed Shoot', old: 'Current Shoot', cloudProfile: 'CloudProfile' };
 
+/** Outside the component, so that a reader who follows a link and comes back finds what they pasted. */
+const texts = reactive({ ...shootExamples['New OS version'] });
+
 const problemPanel = (problems: readonly InputProblem[]): VNode =>
   panel('Verdict', [
     h('p', { role: 'status' }, [badge('Invalid', 'bad'), ' Correct the input to get a verdict:']),
@@ -16,7 +19,6 @@ const problemPanel = (problems: readonly InputProblem[]): VNode =>
 
 /** An editor for a Shoot, with the verdict, the impact on each pool and the update path. */
 export const ShootChecker = defineComponent(() => {
-  const texts = reactive({ ...shootExamples['New OS version'] });
   const shown = ref<Field>('shoot');
   const result = computed(() => reviewTexts(texts, new Date()));
 

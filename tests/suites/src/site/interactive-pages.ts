@@ -42,6 +42,11 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
   await paste(page, 'Changed Shoot', own('shoot.yaml').replace('1.35.4', '1.36.2'));
   expect(await panel('Verdict')).toContain('Allowed');
   expect(await panel('Update path')).toMatch(/gpu needs one update.*1.36.2/s);
+
+  await page.locator('main').getByRole('link', { name: 'use the plugin' }).click();
+  await page.getByRole('heading', { name: 'Check a Shoot change', level: 1 }).waitFor();
+  await page.goBack();
+  expect(await page.getByRole('textbox', { name: 'Changed Shoot' }).inputValue()).toContain('name: secret');
   expect(await page.evaluate('JSON.stringify([localStorage, sessionStorage, document.cookie, location.href])')).not.toContain('secret');
 }
 
@@ -49,7 +54,7 @@ const badInput = [
   ['Changed Shoot', '', 'the field is empty'],
   ['Changed Shoot', 'a: 1\na: 2', 'at line 2, column 1'],
   ['Changed Shoot', 'a: 1\n---\nb: 2', 'more than one YAML document'],
-  ['Changed Shoot', '['.repeat(1000), '200 levels'],
+  ['Changed Shoot', '['.repeat(1000), 'nested too deeply'],
   ['Changed Shoot', quickstart('shoot.yaml').replace('1.35.4', '1.35'), 'spec.kubernetes.version: must be a string'],
   ['Changed Shoot', quickstart('shoot.yaml').replace('region:', `"${markup}":`), markup],
   ['Current Shoot', 'hello', 'must be an object'],

@@ -24,7 +24,7 @@ test('every link leads to a page and an anchor', () => {
 
 const searches = [
   ['label state machine', 'libraries/node-state.html'],
-  ['PODS_NOT_STARTING', 'reference/codes.html'],
+  ['PODS_NOT_STARTING', 'reference/codes.html#row-pods_not_starting'],
   ['kured', 'without-gardener/kured.html'],
 ] as const;
 
@@ -37,7 +37,7 @@ async function search({ page, open, screenshot }: Reader): Promise<void> {
     await result.waitFor();
     await screenshot('search');
     await result.click();
-    await page.waitForURL(({ pathname }) => pathname.endsWith(path));
+    await page.waitForURL(({ href }) => href.includes(path));
   }
 }
 
