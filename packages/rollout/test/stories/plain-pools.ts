@@ -42,13 +42,14 @@ abstract class WithoutGardener extends Rollout {
 /** Nodes without Machines under `planNodes`, with a caller that stores the record and what is set aside. */
 export class Plain extends WithoutGardener {
   private stored: string | undefined;
+  private steering: NodesSnapshot['steering'];
   private readonly aside = new Map<string, SetAside>();
 
   snapshot(): NodesSnapshot {
-    const { pods, budgets, replicas, answers, evictions } = this;
+    const { pods, budgets, replicas, answers, evictions, steering } = this;
     const nodes = { nodes: this.nodes.filter(isMember), otherNodes: [...this.nodes, ...this.otherNodes], volumes: this.volumes };
     const stored = { target: `v${this.version}`, record: this.stored, setAside: Object.fromEntries(this.aside) };
-    return { ...nodes, ...stored, ...this.facts, pods, budgets, replicas, answers, evictions };
+    return { ...nodes, ...stored, ...this.facts, pods, budgets, replicas, answers, evictions, steering };
   }
 
   plan() {
@@ -57,6 +58,11 @@ export class Plain extends WithoutGardener {
 
   forecast(): RolloutForecast {
     return forecastPool({ ...this.snapshot(), policy: this.policy, options: this.options() }, this.assumptions()).rollout;
+  }
+
+  override pause(paused: boolean): this {
+    this.steering = paused ? { [marks.paused]: 'true' } : {};
+    return this;
   }
 
   setAside(name: string, decision: SetAside | undefined): undefined {
