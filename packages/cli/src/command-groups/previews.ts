@@ -12,7 +12,7 @@ export const previewing: CommandGroup = {
       summary: 'check manifests before they are created or updated',
       about: [
         'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
-        'If the files also hold nodes and pods, an InPlacePool is checked against them.',
+        'If the files also contain nodes and pods, an InPlacePool is checked against them.',
       ],
       flags: ['filename', 'recursive', 'old', 'namespace', ...rules],
       example: 'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
@@ -76,11 +76,11 @@ export const shoots: CommandGroup = {
       positionals: '[PROFILE|SHOOT]',
       summary: 'find the shortest allowed upgrade path between two sets of versions',
       about: [
-        'Starts at the versions of a Shoot (-f), or at those in --from. If the files hold several Shoots, name one as the argument. Without -f, the argument names one of several CloudProfiles.',
+        'Starts at the versions of a Shoot (-f), or at those in --from. If the files contain several Shoots, name one as the argument. Without -f, the argument names one of several CloudProfiles.',
       ],
       flags: ['filename', 'recursive', 'namespace', 'pool', 'cloudprofile', 'from', 'to', 'output'],
       flagHelp: {
-        namespace: 'namespace of the Shoot, if the files hold several of one name',
+        namespace: 'namespace of the Shoot, if the files contain several with the same name',
         pool: 'pool of the Shoot, if its pools differ in their versions',
       },
       example:

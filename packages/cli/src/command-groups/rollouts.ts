@@ -58,7 +58,7 @@ export const recovering: CommandGroup = {
       positionals: 'NODE…',
       summary: 'leave nodes out of rollouts for a while',
       about: [
-        'Rollouts skip a held node and go on with the others, until the hold ends or you run release. A hold does not stop an update that has begun. If a node has failed or is gone, use set-aside.',
+        'Rollouts skip a held node and continue with the others, until the hold ends or you run release. A hold does not stop an update that has begun. If a node has failed or is gone, use set-aside.',
         "Gardener's machine-controller-manager ignores holds in automatic pools.",
       ],
       flags: [...cluster, 'until', 'reason', 'dry-run', 'exit-code'],
@@ -93,18 +93,18 @@ export const recovering: CommandGroup = {
     {
       name: 'set-aside',
       positionals: 'NODE',
-      summary: 'let a rollout go on although a node has failed or is gone',
+      summary: 'let a rollout continue although a node has failed or is gone',
       about: [
-        'A node that has failed, is degraded or has disappeared holds up its pool. If retry cannot help, set the node aside: the rollout then leaves it as it is and goes on with the other nodes. Say why with --because:',
+        'A node that has failed, is degraded or has disappeared blocks the rollout of its pool. If retry cannot help, set the node aside: the rollout then leaves it as it is and continues with the other nodes. Say why with --because:',
         'Use gone for a node that will not come back. Its Node may already be deleted. This ends when a new node of the same name joins the pool.',
         'Use repair for a node that stays down or failed for a while. This lasts until you run the command with --undo.',
         'Use accepted for a node that is in service, although it is degraded since its update. This ends with the next update of the node.',
-        'A rollout also stops if a workload fails on updated nodes. To go on all the same, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command.',
+        'A rollout also stops if a workload fails on updated nodes. To continue anyway, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command.',
       ],
       flags: [...cluster, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
       flagHelp: {
-        undo: 'take the decision back, so that the rollout judges the node again',
-        pool: 'pool of the node, if several pools know it or it was the last node of its pool',
+        undo: 'include the node in the rollout again',
+        pool: 'pool of the node, if it is in several pools or was the last node of its pool',
       },
       example: [
         'kubectl inplace set-aside gpu-3 --because repair --reason "waiting for a mainboard"',
@@ -124,8 +124,8 @@ export const steering: CommandGroup = {
       positionals: 'POOL',
       summary: 'update all nodes of a manual pool, a few at a time',
       about: [
-        "In a manual pool of a Shoot, no node is updated until it is selected. This command drains each node and then selects it. It starts no node while --max-unavailable nodes are unavailable for any reason. It needs access to the Shoot's cluster only.",
-        'After Ctrl-C, drains are cancelled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy.',
+        "In a manual pool of a Shoot, no node is updated until it is selected. This command drains each node and then selects it. It starts no update while --max-unavailable nodes are unavailable for any reason. It needs access to the Shoot's cluster only.",
+        'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy.',
         'An InPlacePool needs no roll, because its controller selects the nodes.',
       ],
       flags: [...cluster, 'policy', ...policyFlags, 'wait', 'follow', 'probe-port', 'yes', 'dry-run'],
@@ -142,7 +142,7 @@ export const steering: CommandGroup = {
       positionals: 'NODE…',
       summary: 'start the update of nodes in a manual pool',
       about: [
-        'In a manual pool, a node that needs an update waits until you select it. All selected nodes are drained and updated at the same time; roll keeps to a limit instead. Nodes that are already selected stay unchanged.',
+        "In a manual pool, a node that needs an update waits until you select it. All selected nodes are drained and updated at the same time, unless the policy limits that. To update a Shoot's pool a few nodes at a time, use roll. Nodes that are already selected stay unchanged.",
       ],
       flags: [...cluster, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
       flagHelp: { all: 'select every node that waits for an update in a manual pool' },

@@ -11,7 +11,7 @@ export const installing: CommandGroup = {
       summary: 'print the objects that install a component',
       about: [
         'Pipe the output to kubectl apply.',
-        'The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools; it runs as a systemd unit, so only its roles are printed. The conductor is roll as a Deployment; it needs --image, -n and --pools, and takes a policy.',
+        'The controller needs --image and -n. The webhook also needs --kubernetes-version and --ca-file. The agent needs --pools. It runs as a systemd unit, so only its roles are printed. The component "conductor" runs "kubectl inplace roll" as a Deployment. It needs --image, -n and --pools, and takes a policy.',
         'For a cluster without Gardener, add --in-place-pools. The controller then comes with the CRD, and the webhook can make its own certificate. The agent comes with a DaemonSet that installs it, which needs --image and -n.',
       ],
       flags: [
@@ -48,7 +48,7 @@ export const installing: CommandGroup = {
       summary: 'check a node config and print the Secret that node agents read',
       about: [
         'In a Shoot, gardenlet writes this Secret. Use this command in a cluster without gardenlet, and pipe the output to kubectl apply. It reads only the file.',
-        'The file holds one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal.',
+        'The file contains one OperatingSystemConfig, and the Secret gets its name. As in Gardener, the file mode 0755 is octal and 755 is decimal.',
       ],
       flags: ['filename', 'recursive', 'pool', 'output'],
       flagHelp: {
