@@ -231,6 +231,9 @@ export const operations = {
   maintenanceAnnotation: 'maintenance.gardener.cloud/operation',
   /** Operation that lifts the lock on pools whose update is pending; counts only when it is the whole annotation (V-SHOOT-18). */
   force: 'force-in-place-update',
-  /** Shoot annotation, set by you. With `true`, the same as the operation `force-in-place-update`. Vocabulary: `gep`. */
+  /**
+   * Shoot annotation, set by you. `true` is how GEP-0031 spells the operation `force-in-place-update`. Validation accepts it only with the
+   * vocabulary `gep`. With Gardener, use `gardener.cloud/operation`.
+   */
   gepForceAnnotation: 'shoot.gardener.cloud/force-in-place-update',
 } as const;

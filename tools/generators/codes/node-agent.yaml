@@ -2,8 +2,9 @@
 
 - heading: '## Why an update failed'
   intro: |
-    The failure message of a node starts with one of these codes. `kubectl inplace explain NODE` shows the message. Remove the cause,
-    then run `kubectl inplace retry NODE`.
+    `kubectl inplace explain NODE` shows why an update failed. A message from this project's node agent starts with one of these
+    codes. A timeout that the controller reports has no such code, and neither has a message from gardener-node-agent. Remove the
+    cause, then run `kubectl inplace retry NODE`.
 
 - heading: '### Failures in an InPlacePool'
   table: pool failures
@@ -30,8 +31,8 @@
 
 - heading: '## Problems in an OperatingSystemConfig'
   intro: |
-    `kubectl inplace validate` and `kubectl inplace config-secret` report these codes for a file. The node agent reports them when it
-    cannot apply a config.
+    The node agent reports these codes when it cannot apply a config. `kubectl inplace validate` and `kubectl inplace config-secret`
+    report problems that show in the file alone.
   codes:
     PARSE:
       meaning: The text is not YAML, or is not an OperatingSystemConfig with a `spec`.
@@ -109,8 +110,10 @@
       meaning: The new agent did not start, or did not stay up for 5 seconds. The installer restores the previous executable, configuration and unit.
       fix: Read the unit's log with `journalctl`, then run the command again.
     RECORD_UNREADABLE:
-      meaning: '`uninstall` cannot restore gardener-node-agent, because the saved copy of its setup is missing or damaged.'
-      fix: Let the agent apply a config first. With `--force`, the node is left without any agent.
+      meaning: The saved copy of gardener-node-agent's setup, which `uninstall` restores, is damaged or missing.
+      fix: >-
+        If the file is damaged, remove it. If it is missing, let the agent apply a config first, or add `--force` to leave the node
+        without any agent.
     IMAGE_PULL_FAILED:
       meaning: '`uninstall` cannot download gardener-node-agent. Nothing was changed.'
       fix: Try again, or add `--force` to restore what the node had before `install`.

@@ -29,11 +29,11 @@
       meaning: The command needs MachineDeployments, and this cluster has none.
       fix: Use the kubeconfig of the seed.
     NOT_MANUAL:
-      meaning: The command is for manual pools, and something else selects the nodes of this pool.
-      fix: Follow the rollout with `kubectl inplace status`.
+      meaning: '`select` or `roll` was given an automatic pool, or `roll` was given a pool that does not belong to a Shoot.'
+      fix: Follow an automatic pool with `kubectl inplace status`. In a manual InPlacePool, use `kubectl inplace select`.
     NO_CANDIDATE:
-      meaning: The node is not labeled as needing an update yet.
-      fix: Try again in a moment.
+      meaning: '`select` was given a node that is up to date, that is not labeled as needing an update yet, or that gardenlet updates.'
+      fix: If you have just changed the pool, try again in a moment. Otherwise, run `kubectl inplace explain NODE`.
     NOT_FAILED:
       meaning: '`retry` was given a node whose update has not failed.'
       fix: Run `kubectl inplace explain NODE`.
@@ -50,8 +50,8 @@
       meaning: '`set-aside` was given a workload with a reason that applies only to nodes.'
       fix: Use `--because accepted`.
     NOT_IN_SERVICE:
-      meaning: '`set-aside` can accept a node as it is only if the node is in service and needs no update.'
-      fix: Choose another reason.
+      meaning: '`set-aside --because accepted` was given a node that is out of service or still needs an update.'
+      fix: Use `--because repair` or `--because gone`.
     UPDATE_RUNNING:
       meaning: '`set-aside` was given a node whose update is still running.'
       fix: Wait until the update has finished or failed.

@@ -49,9 +49,11 @@
   union: rollout/src/core/status/report.ts
   codes:
     POLICY_IGNORED:
-      meaning: 'In a forecast: machine-controller-manager runs the pool, and does not follow a rollout policy.'
+      meaning: >-
+        In a forecast: machine-controller-manager runs the pool. Unlike the forecast, it ignores policies, holds and do-not-disturb
+        annotations.
     NOT_REPORTED:
-      meaning: 'In a forecast: some agents have not reported whether their node is up to date, so the forecast rests on an assumption.'
+      meaning: 'In a forecast: some agents have not reported yet, so the forecast assumes that their nodes need the update.'
 
 - heading: '## Findings of drain-check'
   intro: |

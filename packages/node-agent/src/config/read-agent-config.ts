@@ -82,10 +82,10 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     description: 'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
   },
   osStageCommand: command(
-    'Downloads an OS version before the drain. The agent adds the version as the last argument. It must not change what the next boot runs. Default: none.',
+    'Downloads an OS version before the drain. The agent adds the version as the last argument. The command must not change what the next boot runs. Default: none.',
   ),
   commandPrefix: command(
-    "A command that wraps the OS update command. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit.",
+    "A command that wraps the OS update command, or the commands of an InPlacePool. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit.",
   ),
   tokens: {
     type: 'array',

@@ -34,12 +34,12 @@ export const failureCodes = {
     'Check the state of the host.',
   ),
   OS_UPDATE_FAILED: inConfigs(
-    'The OS update command failed, and no reboot followed within 30 seconds.',
-    'Read `os-update.log` on the node.',
+    'The OS update command failed, and no reboot followed within 30 seconds. Or the command ran for more than 10 minutes, or could not be started.',
+    'Read `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.',
   ),
   OS_UPDATE_RETRIES_EXHAUSTED: inConfigs(
     'The OS update command reported "network problems" for 5 minutes, or was killed three times.',
-    'Read `os-update.log` on the node.',
+    'Read `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.',
   ),
   OS_NOT_REBOOTED: inConfigs(
     'The OS update command succeeded, but no reboot followed within 15 minutes.',

@@ -10,7 +10,9 @@ type ProblemCode =
   | 'UNIT_UNHEALTHY'
   /** An image could not be pulled, or lacks the file that the agent needs. Fix: Check the image and the node's access to the registry. */
   | 'IMAGE_PULL_FAILED'
-  /** `osStageCommand` could not download the operating system. Fix: Read `os-update.log` on the node. */
+  /**
+   * `osStageCommand` could not download the operating system. Fix: Read `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.
+   */
   | 'OS_STAGING_FAILED'
   /** A write failed for lack of space, or the disk with the agent's journal is full. Fix: Free space or inodes. */
   | 'DISK_FULL'

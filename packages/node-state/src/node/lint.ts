@@ -51,7 +51,10 @@ export interface Finding {
      * Fix: The controller and `runNodeRollout` clean this up. With `transitionNode`, send `template-changed`, then `template-reverted`.
      */
     | 'READY_LEFT_BEHIND'
-    /** The node is not being updated, but still has the cordon of an update. Fix: The same as for `READY_LEFT_BEHIND`. */
+    /**
+     * The node is not being updated, but still has the cordon of an update. Fix: The controller and `runNodeRollout` clean this up. With
+     * `transitionNode`, send `template-changed`, then `template-reverted`.
+     */
     | 'CORDON_LEFT_BEHIND'
     /**
      * The node is uncordoned, but is still excluded from load balancers. Fix: If this lasts, remove the label

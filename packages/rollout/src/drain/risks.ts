@@ -30,8 +30,8 @@ export interface DrainRisk {
     /** Delays: the pod has a finalizer other than that of the Job controller. Fix: Check that the finalizer's controller is running. */
     | 'FINALIZER'
     /**
-     * Delays: the pod's grace period is longer than 10 minutes. Disrupts if a forced drain would cut the grace period short. Fix: Allow
-     * for that time in the drain timeout.
+     * Delays: the pod's grace period is longer than 10 minutes. Disrupts if a forced drain would cut the grace period short. Fix: Plan for
+     * that time, or lower the grace period. If the pool deletes pods at its drain timeout, make that timeout longer than the grace period.
      */
     | 'LONG_GRACE_PERIOD'
     /** Disrupts: the pod has no controller, so it is not recreated. Fix: Save its work, or run it from a Deployment, StatefulSet or Job. */

@@ -89,7 +89,10 @@ export const blockerCodes = {
     ['proof', 'call'],
     wait('a hook of the policy has yet to succeed', 'if this lasts, check that the rollout is running with its policy'),
   ),
-  WINDOW_CLOSED: is(['planned', 'scheduled', 'harmless'], wait('no maintenance window is open for long enough')),
+  WINDOW_CLOSED: is(
+    ['planned', 'scheduled', 'harmless'],
+    wait('the maintenance window is closed, or closes before an update would finish'),
+  ),
   WINDOW_TOO_SHORT: is(['urgent'], person('no maintenance window is long enough to update a node', 'widen the window')),
   WINDOW_UNKNOWN: is(
     ['urgent'],
@@ -111,13 +114,13 @@ export const blockerCodes = {
     "the node's kubelet, or most kubelets, stopped renewing their Lease",
     'if this lasts, check the kubelets and their network',
   ),
-  OUT_OF_SERVICE: wait('the node is not ready, cordoned, starting or being deleted', 'bring it back into service'),
+  OUT_OF_SERVICE: wait('the node is cordoned, starting, being deleted or not ready', 'bring it back into service'),
   DRAIN_IMPOSSIBLE: person(
-    'the drain cannot finish, or this drain or a similar drain was canceled',
+    'a pod cannot leave the node, or the same obstacle has already canceled a drain',
     'check the workload of the pod that is named',
   ),
   BUDGET_IN_USE: wait(
-    "a PodDisruptionBudget of the node's pods allows no eviction, or the node is drained last",
+    "a PodDisruptionBudget of the node's pods allows too few evictions, or an earlier drain was canceled, so other nodes are tried first",
     'wait for its other pods to be ready',
   ),
   CONTROL_PLANE: wait(
@@ -182,13 +185,16 @@ export const blockerCodes = {
 
   // The update and what follows it.
   START: wait('the node is outdated, and becomes a candidate next'),
-  SLOT: wait('the node is selected next, or is selected and is drained next'),
+  SLOT: wait('the node is about to be selected or drained'),
   READY: wait('the node is drained, and its update starts next'),
   AGENT: wait('the update has not reported a result', 'if this takes too long, check the log of the program that updates the node'),
   FAILED: is(['urgent'], person('the update failed or timed out', retry)),
   OVERDUE: is(
     ['urgent'],
-    person('the node is not back in service by the deadline of `roll`', 'check the node, then wait or retry the update'),
+    person(
+      'the node is not back in service within `drainTimeout` plus `updateTimeout`, under `roll`',
+      'check the node, then wait or retry the update',
+    ),
   ),
   UNCONFIRMED: wait(
     'the node reported success, but nothing confirms it',

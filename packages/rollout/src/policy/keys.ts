@@ -245,7 +245,7 @@ export const policyKeys = {
   },
   drainTimeout: {
     value: duration,
-    help: "How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If you set a timeout without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted.",
+    help: "How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that cannot be evicted are then deleted.",
     default: '2h',
   },
   onDrainTimeout: {

@@ -141,9 +141,9 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly loadBalancerDelay?: string;
   /**
-   * How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If you
-   * set a timeout without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted.
-   * Default: `2h`.
+   * How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this
+   * field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that
+   * cannot be evicted are then deleted. Default: `2h`.
    */
   readonly drainTimeout?: string;
   /**

@@ -60,8 +60,8 @@ export function stateMachine(): Generated {
     ['```mermaid', mermaidDiagram().trimEnd(), '```'],
     ['## Transitions'],
     prose(`In the [node-state library](../libraries/node-state.md), \`transitionFor\` looks up the effects of an event, \`encodeEffects\`
-      turns the effects into one patch, and \`decodeNode\` reads the phase from a Node. The tables below quote the events, reasons and
-      effects as the library returns them, with these terms:`),
+      turns the effects into one patch, and \`decodeNode\` reads the phase from a Node, in either [vocabulary](labels.md).
+      The tables below quote the events, reasons and effects as the library returns them, with these terms:`),
     table(
       ['Term', 'Meaning'],
       [

@@ -86,8 +86,8 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 export interface PoolWarning {
   readonly code:
     /**
-     * `maxUnavailable` and `maxSurge` both resolve to 0, so one node is updated at a time. Fix: Set `maxUnavailable` to a number or a
-     * larger percentage.
+     * `maxUnavailable` and `maxSurge` both resolve to 0, so one node is updated at a time. Fix: Set `maxUnavailable` to 1 or more, or to a
+     * larger percentage. To stop the updates, pause the pool.
      */
     | 'BUDGET_RAISED'
     /**
@@ -116,13 +116,13 @@ export interface PoolWarning {
      */
     | 'NOTHING_STARTS'
     /**
-     * The policy of the running rollout cannot be read, so nodes may wait for reasons that are not shown. Fix: Pass the policy with
-     * `--policy`.
+     * The plugin does not know the controller's policy, or cannot read the policy that `roll` has stored. Nodes may wait for reasons that
+     * are not shown. Fix: Pass the policy with `--policy`. If the stored policy cannot be read, upgrade the plugin.
      */
     | 'POLICY_UNKNOWN'
     /**
-     * `roll` only selects nodes. Gardener drains them, and deletes the pods that it cannot evict in time. Fix: Grant `roll` the RBAC
-     * permissions that `kubectl inplace manifests` prints.
+     * `roll` may not evict pods, so it only selects nodes. Gardener drains them, and deletes the pods that it cannot evict in time. Fix:
+     * Grant `roll` the RBAC permissions that `kubectl inplace manifests conductor` prints.
      */
     | 'SELECTS_ONLY'
     /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
