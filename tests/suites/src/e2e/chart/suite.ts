@@ -16,10 +16,11 @@ const [kind, key] = [resources.validatingWebhookConfigurations, { name: 'gardene
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] };
 
 /**
- * Includes "Upgrade" of docs/without-gardener/install.md. The value that it changes is a memory limit, not the image.
+ * Includes Helm's part of "Upgrade" and "Uninstall" in docs/without-gardener/install.md:
  *
  *     helm upgrade gardener-inplace ../gardener-inplace/charts/gardener-inplace \
  *       --namespace inplace --reuse-values --set image=IMAGE
+ *     helm uninstall gardener-inplace --namespace inplace
  */
 async function* releases({ controlPlane, client }: Cluster, helm: string, folder: string): AsyncIterable<Check> {
   const env = { HOME: folder, KUBECONFIG: join(folder, 'kubeconfig') };
@@ -39,9 +40,11 @@ async function* releases({ controlPlane, client }: Cluster, helm: string, folder
     'inplace',
     chart,
     '--reuse-values',
+    '--set=image=images.test/inplace:2',
     '--set=controller.resources.limits.memory=2Gi',
   );
   const controller = JSON.stringify(await client.get(resources.deployments, { namespace: 'inplace', name: 'gardener-inplace-controller' }));
+  yield { title: 'the upgrade changes the image', problems: unless(controller.includes('images.test/inplace:2'), controller) };
   yield { title: 'a new limit leaves the default request', problems: unless(controller.includes('"memory":"160Mi"'), controller) };
 
   const user = { user: 'system:serviceaccount:inplace:gardener-inplace-admission', groups: [] };
@@ -66,6 +69,8 @@ async function* releases({ controlPlane, client }: Cluster, helm: string, folder
   const stored = JSON.stringify(await client.get<KubeObject>(kind, key));
   yield { title: 'an upgrade keeps the certificates', problems: unless(stored.includes(btoa('trusted')), stored) };
   yield await passes('it rolls back to the first chart', 'rollback', 'inplace', '1');
+  yield await passes('it accepts the removal of the agents', 'upgrade', 'inplace', chart, '--reuse-values', '--set=agent.uninstall=true');
+  yield await passes('it uninstalls', 'uninstall', 'inplace');
 }
 
 export const chartChecks: Story = async function* () {
