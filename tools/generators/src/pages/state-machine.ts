@@ -8,10 +8,15 @@ import {
   type Transition,
   transitions,
 } from '@gardener-inplace/node-state';
-import { mermaidDiagram } from '@gardener-inplace/node-state/diagrams';
 import { conditionReasonOf } from '@gardener-inplace/node-state/marks';
 import { blocks, page, prose, sentence, table } from '../markdown.js';
 import type { Generated } from '../output.js';
+
+/** One arrow for each pair of phases. With a labeled arrow for each transition, the picture is too wide to read. */
+function diagram(): string[] {
+  const arrows = transitions.filter(({ from, to }) => from !== to).map(({ from, to }) => `  ${from} --> ${to}`);
+  return ['```mermaid', 'stateDiagram-v2', '  [*] --> Idle', ...new Set(arrows), '```'];
+}
 
 const actors: Readonly<Record<Actor, string>> = {
   orchestrator: "This project's controller, or your own controller built on the libraries.",
@@ -57,7 +62,8 @@ export function stateMachine(): Generated {
       Object.entries(actors).map(([actor, meaning]) => [`\`${actor}\``, meaning]),
     ),
     ['## Diagram'],
-    ['```mermaid', mermaidDiagram().trimEnd(), '```'],
+    prose('Each arrow stands for one or more of the events below. You can also [step through them in your browser](../try/node.md).'),
+    diagram(),
     ['## Transitions'],
     prose(`In the [node-state library](../libraries/node-state.md), \`transitionFor\` looks up the effects of an event, \`encodeEffects\`
       turns the effects into one patch, and \`decodeNode\` reads the phase from a Node, in either [vocabulary](labels.md).

@@ -21,8 +21,8 @@ export interface PoolStatus {
   /** Why no further node starts, or why the pool is not done although none is left to start. */
   readonly blocker: Blocker | undefined;
   /**
-   * What a person has to look at: a failure or an invalid pool at once, a workload that fails on updated nodes after a quarter of an
-   * hour, and an unplanned wait once the pool has made no progress for an hour. No decision depends on it. It has a `node` if it is
+   * What a person has to look at: a failure or an invalid pool at once, a workload that fails on updated nodes after ten
+   * minutes, and an unplanned wait once the pool has made no progress for an hour. No decision depends on it. It has a `node` if it is
    * about one.
    */
   readonly needsPerson: (Blocker & { readonly node?: string }) | undefined;
