@@ -33,6 +33,7 @@ export default defineConfig({
   markdown: { anchor: { slugify: (heading) => slug(heading) }, attrs: { disable: true }, config: extendMarkdown },
   transformHtml: withSecurityPolicy,
   transformPageData: ({ relativePath, frontmatter }) => {
+    if (relativePath.startsWith('repository/')) frontmatter['next'] = false;
     // Not `aside: false`: the outline's scroll timer throws if it fires after the outline is removed.
     if (relativePath.startsWith('try/')) frontmatter['pageClass'] = 'interactive';
   },

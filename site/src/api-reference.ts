@@ -19,8 +19,10 @@ interface Manifest {
 
 /** The source of each entry, with the name by which programs import it. Only our own packages may import `/internal`. */
 function readEntries(): Map<string, string> {
+  const packages = join(repository, 'packages');
   const entries = new Map<string, string>();
-  for (const folder of readdirSync(join(repository, 'packages')).map((name) => join(repository, 'packages', name))) {
+  for (const { name: folderName } of readdirSync(packages, { withFileTypes: true }).filter((each) => each.isDirectory())) {
+    const folder = join(packages, folderName);
     const { name, exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Manifest;
     for (const [key, target] of Object.entries(exports)) {
       const source = typeof target === 'string' ? undefined : target['@gardener-inplace/source'];
@@ -38,6 +40,27 @@ function warnOfBareExports(app: Application, project: ProjectReflection): void {
   }
 }
 
+/** The exports that the first comment of an entry links to. */
+function mainApiOf(entry: DeclarationReflection): DeclarationReflection[] {
+  const names = (entry.comment?.summary ?? []).filter(({ kind }) => kind === 'inline-tag').map(({ text }) => text.trim());
+  return [...new Set(names)].map((name) => {
+    const found = entry.children?.find((each) => each.name === name);
+    if (found === undefined || found.isDeprecated())
+      throw new Error(`the main API of ${entry.name} names ${name}, which is gone or deprecated`);
+    return found;
+  });
+}
+
+function firstSentenceOf(declaration: DeclarationReflection): string {
+  const target = declaration.isReference() ? declaration.getTargetReflectionDeep() : declaration;
+  const comment = target.comment ?? (target.isDeclaration() ? target.signatures?.[0]?.comment : undefined);
+  const [sentence = ''] = (comment?.summary ?? [])
+    .map(({ text }) => text)
+    .join('')
+    .split(/(?<=\.)\s|\n\n/);
+  return sentence.replaceAll(/\s+/g, ' ').replaceAll('|', '\\|');
+}
+
 /** Lists the exports in Markdown, so that the manual's search finds them. */
 function listExports(app: Application, project: ProjectReflection, base: string): string {
   const router = new KindRouter(app);
@@ -46,8 +69,10 @@ function listExports(app: Application, project: ProjectReflection, base: string)
   const link = (to: DeclarationReflection, text: string) => `<a href="${base}api/${router.getFullUrl(to)}" target="_self">${text}</a>`;
   const section = (entry: DeclarationReflection): string => {
     const names = (entry.children ?? []).toSorted((a, b) => a.name.localeCompare(b.name, 'en')).map((each) => link(each, each.name));
-    const all = `<details><summary>Exports by name</summary>${names.join(', ')}</details>`;
-    return `## ${entry.name}\n\n${link(entry, 'Open the reference')}\n\n${all}`;
+    const all = `<details><summary>All exports</summary>${names.join(', ')}</details>`;
+    const rows = mainApiOf(entry).map((each) => `| \`${each.name}\` | ${firstSentenceOf(each)} ${link(each, 'Details')} |`);
+    const table = rows.length === 0 ? [] : ['| Main API | What it is |', '| --- | --- |', ...rows];
+    return [`## ${entry.name}`, link(entry, 'Open the reference'), table.join('\n'), all].join('\n\n');
   };
   return (project.children ?? []).map(section).join('\n\n');
 }

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import sirv from 'sirv';
 import { build } from 'vitepress';
@@ -18,7 +19,11 @@ Builds the manual into site/dist.
 
 /** VitePress's own server listens on every interface. */
 async function serve(base: string): Promise<void> {
-  const files = sirv(output, { dev: true });
+  const notFound = readFileSync(join(output, '404.html'));
+  const files = sirv(output, {
+    dev: true,
+    onNoMatch: (_, response) => response.writeHead(404, { 'content-type': 'text/html' }).end(notFound),
+  });
   const server = createServer((request, response) => {
     const { url = '' } = request;
     request.url = url.slice(base.length - 1);
@@ -29,8 +34,16 @@ async function serve(base: string): Promise<void> {
   console.log(`The manual is at http://127.0.0.1:${(server.address() as AddressInfo).port}${base}\nPress Ctrl-C to stop.`);
 }
 
+function readFlags() {
+  try {
+    return parseArgs({ options: { serve: { type: 'boolean' }, base: { type: 'string' }, help: { type: 'boolean', short: 'h' } } }).values;
+  } catch (error) {
+    throw new Error(`${(error as Error).message}\n${usage}`);
+  }
+}
+
 async function main(): Promise<void> {
-  const { values } = parseArgs({ options: { serve: { type: 'boolean' }, base: { type: 'string' }, help: { type: 'boolean' } } });
+  const values = readFlags();
   const { base = '/' } = values;
   if (values.help) return console.log(usage);
   if (!/^\/([\w.-]+\/)*$/.test(base)) throw new Error(`--base takes a path that starts and ends with a slash, not "${base}"`);

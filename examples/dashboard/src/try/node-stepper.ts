@@ -62,10 +62,13 @@ export const NodeStepper = defineComponent(() => {
   const target = ref('2.4.1');
   const chosen = ref<NodeEvent>('drained');
   const refusal = ref<string>();
+  const buttons = ref<HTMLElement>();
 
   function show(next: readonly Step[]): void {
     steps.value = next;
     refusal.value = undefined;
+    // The button that had the focus may be gone in the next phase. The first one stays.
+    buttons.value?.querySelector('button')?.focus({ preventScroll: true });
   }
 
   function send(event: NodeEvent): void {
@@ -115,7 +118,7 @@ export const NodeStepper = defineComponent(() => {
           `The node's phase is ${phase.value}. `,
           node.value.spec?.unschedulable ? badge('cordoned', 'warning') : badge('schedulable', 'good'),
         ]),
-        h('div', { class: 'column' }, eventButtons()),
+        h('div', { class: 'column', ref: buttons }, eventButtons()),
         anyEvent(),
         refusal.value && h('p', { role: 'alert', class: 'bad' }, refusal.value),
       ]),

@@ -27,7 +27,9 @@ const verdict = (review: Review): VNode =>
     ...review.notes.map((note) => hint(`Note: ${note}.`)),
   ]);
 
-const describeTrigger = ({ path, before = 'not set', after = 'not set' }: Trigger): string => `${path}: ${before} → ${after}`;
+/** The values are those of the pool's hash, where an image's name and version are joined without a space. */
+const describeTrigger = ({ item, path, before = 'not set', after = 'not set' }: Trigger): string =>
+  item === 'machineImage' ? `${path} changes` : `${path}: ${before} → ${after}`;
 
 const poolImpact = ({ pool, fate, drains, triggers, atOnce, unreached, shrinks = [], providerDecides = [], error }: PoolImpact) => [
   h('p', [h('strong', pool), ' ', badge(fate), ` ${fates[fate]}`, drains && ' Each node is drained first.']),
@@ -36,7 +38,7 @@ const poolImpact = ({ pool, fate, drains, triggers, atOnce, unreached, shrinks =
   ...unreached.map((each) => hint(`Applied to new machines only: ${describeTrigger(each)}`)),
   ...shrinks.map((path) => hint(`May delete machines: ${path}`)),
   ...providerDecides.map((path) => hint(`May replace machines, depending on the provider: ${path}`)),
-  error && hint(error.detail),
+  error && hint(`${JSON.stringify(error.value)} ${error.detail}`),
 ];
 
 const impact = ({ pools, errors }: Review): VNode =>
@@ -57,9 +59,11 @@ function poolPath({ pool, possible, steps, reasons }: PoolPath): VNode[] {
   ];
 }
 
-function updatePaths({ paths }: Review): VNode {
-  if (paths === undefined) return hint('To see a path, fill in the current Shoot and its CloudProfile.');
-  return list(paths, poolPath) ?? hint('No in-place pool changes its Kubernetes or OS version.');
+function updatePaths({ paths }: Review): VNode[] {
+  if (typeof paths === 'string') return [hint(paths)];
+  const items = list(paths, poolPath);
+  if (items === undefined) return [hint('No in-place pool changes its Kubernetes or OS version.')];
+  return [items, hint('A path considers versions only, not the CPU architecture. Check the verdict of each step.')];
 }
 
-export const reviewPanels = (review: Review): VNode[] => [verdict(review), impact(review), panel('Update path', [updatePaths(review)])];
+export const reviewPanels = (review: Review): VNode[] => [verdict(review), impact(review), panel('Update path', updatePaths(review))];

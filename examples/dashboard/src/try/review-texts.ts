@@ -2,7 +2,7 @@
 import { type CloudProfile, effectiveKubernetesVersion, isInPlace, type Shoot } from '@gardener-inplace/api';
 import { parseYaml, YamlError } from '@gardener-inplace/kube-runtime/yaml';
 import { checkStructure, type FieldError, planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-inplace/validation';
-import { type PoolImpact, reviewShoot } from '@gardener-inplace/worker-pool';
+import { type PoolImpact, reviewShoot, type ShootReview } from '@gardener-inplace/worker-pool';
 
 /** The fields of the page. Only `shoot` is required. */
 export interface Texts {
@@ -28,15 +28,15 @@ export interface Review {
   /** What was not checked, and why. */
   readonly notes: readonly string[];
   readonly pools: readonly PoolImpact[];
-  /** Of the in-place pools whose versions change. Undefined without the current Shoot or the CloudProfile. */
-  readonly paths: readonly PoolPath[] | undefined;
+  /** Of the in-place pools whose versions change, or why no path was searched. */
+  readonly paths: readonly PoolPath[] | string;
 }
 
 /** etcd stores no object of more than 1.5 MiB. */
 const maxLength = 2_000_000;
 
-/** The search for a path compares every pair of versions, and would freeze the page. */
-const maxVersions = 1000;
+/** Of Kubernetes, and of one image. The search for a path compares every pair of versions, and more would freeze the page. */
+const maxVersions = 100;
 
 export const describeError = ({ field, detail, rule }: FieldError): string => `${field === '' ? '' : `${field}: `}${detail} (${rule})`;
 
@@ -55,10 +55,8 @@ function read<T>(field: Field, text: string): { readonly value?: T; readonly pro
   }
 }
 
-function countVersions({ spec }: CloudProfile): number {
-  const lists = [spec?.kubernetes, ...(spec?.machineImages ?? [])];
-  return lists.reduce((sum, list) => sum + (list?.versions?.length ?? 0), 0);
-}
+const hasTooManyVersions = ({ spec }: CloudProfile): boolean =>
+  [spec?.kubernetes, ...(spec?.machineImages ?? [])].some((list) => (list?.versions?.length ?? 0) > maxVersions);
 
 function inPlaceVersions(shoot: Shoot, name: string): PoolVersions | undefined {
   const pool = shoot.spec?.provider?.workers?.find((each) => each?.name === name);
@@ -67,7 +65,15 @@ function inPlaceVersions(shoot: Shoot, name: string): PoolVersions | undefined {
   return { kubernetes: effectiveKubernetesVersion(shoot, pool), image: { name: image.name, version: image.version } };
 }
 
-function pathsOf(pools: readonly PoolImpact[], old: Shoot, shoot: Shoot, cloudProfile: CloudProfile, now: Date): PoolPath[] {
+function pathsOf(
+  pools: readonly PoolImpact[],
+  { old, shoot }: ShootReview,
+  cloudProfile: CloudProfile | undefined,
+  now: Date,
+): Review['paths'] {
+  if (!old || !cloudProfile) return 'To see a path, fill in the current Shoot and its CloudProfile.';
+  if (hasTooManyVersions(cloudProfile))
+    return `The CloudProfile has more than ${maxVersions} versions of Kubernetes or of one image. Use kubectl inplace path instead.`;
   return pools.flatMap(({ pool }) => {
     const current = inPlaceVersions(old, pool);
     const target = inPlaceVersions(shoot, pool);
@@ -77,16 +83,25 @@ function pathsOf(pools: readonly PoolImpact[], old: Shoot, shoot: Shoot, cloudPr
   });
 }
 
+function usesProfile({ spec }: Shoot, { metadata }: CloudProfile): boolean {
+  const { name = spec?.cloudProfileName, kind } = spec?.cloudProfile ?? {};
+  return name === metadata?.name && kind !== 'NamespacedCloudProfile';
+}
+
+/** A manifest may leave out its namespace. */
+function isSameShoot({ metadata: changed }: Shoot, { metadata: current }: Shoot): boolean {
+  return changed?.name === current?.name && (changed?.namespace ?? current?.namespace) === current?.namespace;
+}
+
 /** After a reader has pasted their own Shoot, the other two fields still hold the example. A verdict against those would be wrong. */
-function belongingTo(shoot: Shoot, old: Shoot | undefined, cloudProfile: CloudProfile | undefined) {
-  const profileName = shoot.spec?.cloudProfile?.name ?? shoot.spec?.cloudProfileName;
-  const isOtherShoot = old !== undefined && old.metadata?.name !== shoot.metadata?.name;
-  const isOtherProfile = cloudProfile !== undefined && cloudProfile.metadata?.name !== profileName;
+function belongingTo(shoot: Shoot, current: Shoot | undefined, profile: CloudProfile | undefined) {
+  const old = current && isSameShoot(shoot, current) ? current : undefined;
+  // The profile of the current Shoot is needed to refuse a move to another profile.
+  const cloudProfile = profile && [shoot, old].some((each) => each && usesProfile(each, profile)) ? profile : undefined;
   const notes: string[] = [];
-  if (old === undefined) notes.push('there is no current Shoot, so the changed Shoot was checked as a new cluster');
-  if (isOtherShoot) notes.push('the current Shoot has another name, so the changed Shoot was checked as a new cluster');
-  if (isOtherProfile) notes.push('the CloudProfile was left out, because it is not the one that the Shoot names');
-  return { old: isOtherShoot ? undefined : old, cloudProfile: isOtherProfile ? undefined : cloudProfile, notes };
+  if (!old) notes.push(`the current Shoot ${current ? 'has another name or namespace' : 'is empty'}, so this was checked as a new cluster`);
+  if (profile && !usesProfile(shoot, profile)) notes.push('the CloudProfile is not the one that the changed Shoot names');
+  return { old, cloudProfile, notes };
 }
 
 export function reviewTexts(texts: Texts, now: Date): Review | { readonly problems: readonly InputProblem[] } {
@@ -94,8 +109,6 @@ export function reviewTexts(texts: Texts, now: Date): Review | { readonly proble
   const current = read<Shoot>('old', texts.old);
   const profile = read<CloudProfile>('cloudProfile', texts.cloudProfile);
   const problems = [...changed.problems, ...current.problems, ...profile.problems];
-  if (profile.value && countVersions(profile.value) > maxVersions)
-    problems.push({ field: 'cloudProfile', message: `more than ${maxVersions} versions: remove the images that the Shoot does not use` });
   if (changed.value === undefined || problems.length > 0) return { problems };
 
   const { old, cloudProfile, notes } = belongingTo(changed.value, current.value, profile.value);
@@ -108,6 +121,6 @@ export function reviewTexts(texts: Texts, now: Date): Review | { readonly proble
     errors: review.errors,
     notes: [...notes, ...(review.warnings ?? [])],
     pools,
-    paths: review.old && cloudProfile && pathsOf(pools, review.old, review.shoot, cloudProfile, now),
+    paths: pathsOf(pools, review, cloudProfile, now),
   };
 }

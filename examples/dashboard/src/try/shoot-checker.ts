@@ -1,7 +1,7 @@
 import { computed, defineComponent, h, reactive, ref, type VNode } from 'vue';
 import { badge, button, hint, list, panel } from './elements.js';
 import { reviewPanels } from './review-panels.js';
-import { type Field, type InputProblem, reviewTexts } from './review-texts.js';
+import { type Field, type InputProblem, reviewTexts, type Texts } from './review-texts.js';
 import { shootExamples } from './shoot-examples.js';
 
 const fields: readonly Field[] = ['shoot', 'old', 'cloudProfile'];
@@ -10,6 +10,20 @@ const titles: Readonly<Record<Field, string>> = { shoot: 'Changed Shoot', old: '
 
 /** Outside the component, so that a reader who follows a link and comes back finds what they pasted. */
 const texts = reactive({ ...shootExamples['New OS version'] });
+
+/** What the reader had written when they loaded an example. */
+const ownTexts = ref<Texts>();
+
+function load(next: Texts): void {
+  const isExample = Object.values(shootExamples).some((example) => fields.every((field) => example[field] === texts[field]));
+  if (!isExample) ownTexts.value = { ...texts };
+  Object.assign(texts, next);
+}
+
+function loadButtons(): VNode[] {
+  const choices = { ...shootExamples, ...(ownTexts.value && { 'Back to my input': ownTexts.value }) };
+  return Object.entries(choices).map(([label, choice]) => button(label, () => load(choice)));
+}
 
 const problemPanel = (problems: readonly InputProblem[]): VNode =>
   panel('Verdict', [
@@ -37,12 +51,9 @@ export const ShootChecker = defineComponent(() => {
       autocomplete: 'off',
     });
 
-  const examples = (): VNode[] =>
-    Object.entries(shootExamples).map(([label, example]) => button(label, () => Object.assign(texts, example)));
-
   return () =>
     h('div', { class: 'try' }, [
-      h('div', { class: 'row wide' }, [hint('Load an example:'), ...examples()]),
+      h('div', { class: 'row wide' }, [hint('Load an example:'), ...loadButtons()]),
       h('div', { class: 'column' }, [
         h('div', { class: 'row tabs' }, fields.map(tab)),
         ...fields.map(editor),

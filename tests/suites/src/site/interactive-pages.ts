@@ -19,7 +19,7 @@ async function paste(page: Page, name: string, text: string): Promise<void> {
 export async function checkExamples({ page, open, panel, screenshot }: Reader): Promise<void> {
   await open('try/shoot.html');
   expect(await panel('Verdict')).toContain('Allowed');
-  expect(await panel('Impact')).toMatch(/workers inPlaceAuto.*1443.8.0 → 1592.4.0.*gpu inPlaceManual.*batch rolled/s);
+  expect(await panel('Impact')).toMatch(/workers inPlaceAuto.*1443.8.0 → 1592.4.0.*gpu inPlaceManual.*batch rolled.*image changes/s);
   await screenshot('shoot-allowed');
 
   await click(page, 'Skip a Kubernetes minor');
@@ -35,7 +35,7 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
   const own = (name: string): string => quickstart(name).replace('name: demo', 'name: secret').replace('name: metal\n', 'name: own\n');
   await open('try/shoot.html');
   await paste(page, 'Changed Shoot', own('shoot.yaml'));
-  expect(await panel('Verdict')).toMatch(/Partly checked.*another name.*CloudProfile was left out/s);
+  expect(await panel('Verdict')).toMatch(/Partly checked.*another name.*CloudProfile is not the one/s);
 
   await click(page, 'Copy to the current Shoot');
   await paste(page, 'CloudProfile', own('cloudprofile.yaml'));
@@ -43,7 +43,15 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
   expect(await panel('Verdict')).toContain('Allowed');
   expect(await panel('Update path')).toMatch(/gpu needs one update.*1.36.2/s);
 
-  await page.locator('main').getByRole('link', { name: 'use the plugin' }).click();
+  await paste(page, 'Changed Shoot', own('shoot.yaml').replace('name: own', 'name: other'));
+  expect(await panel('Verdict')).toMatch(/Refused.*V-ADM-18/s);
+
+  const versions = Array.from({ length: 100 }, (_, patch) => `      - version: 1.33.${patch}\n`).join('');
+  await paste(page, 'CloudProfile', own('cloudprofile.yaml').replace('versions:\n', `versions:\n${versions}`));
+  expect(await panel('Update path')).toContain('more than 100 versions');
+
+  for (const name of ['Another OS', 'New OS version', 'Back to my input']) await click(page, name);
+  await page.locator('main').getByRole('link', { name: 'The plugin' }).click();
   await page.getByRole('heading', { name: 'Check a Shoot change', level: 1 }).waitFor();
   await page.goBack();
   expect(await page.getByRole('textbox', { name: 'Changed Shoot' }).inputValue()).toContain('name: secret');
@@ -57,6 +65,7 @@ const badInput = [
   ['Changed Shoot', '['.repeat(1000), 'nested too deeply'],
   ['Changed Shoot', quickstart('shoot.yaml').replace('1.35.4', '1.35'), 'spec.kubernetes.version: must be a string'],
   ['Changed Shoot', quickstart('shoot.yaml').replace('region:', `"${markup}":`), markup],
+  ['Current Shoot', 'x'.repeat(2_000_001), 'more than 2 million characters'],
   ['Current Shoot', 'hello', 'must be an object'],
   ['CloudProfile', quickstart('shoot.yaml'), 'kind'],
 ] as const;

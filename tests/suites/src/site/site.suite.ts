@@ -25,6 +25,8 @@ test('every link leads to a page and an anchor', () => {
 const searches = [
   ['label state machine', 'libraries/node-state.html'],
   ['PODS_NOT_STARTING', 'reference/codes.html#row-pods_not_starting'],
+  ['judgeShoot', 'reference/apis.html#row-judgeshoot'],
+  ['node stuck draining', 'troubleshoot.html'],
   ['kured', 'without-gardener/kured.html'],
 ] as const;
 
@@ -33,7 +35,7 @@ async function search({ page, open, screenshot }: Reader): Promise<void> {
     await open('');
     await page.getByRole('button', { name: 'Search' }).click();
     await page.getByRole('searchbox').fill(words);
-    const result = page.locator(`.results a[href*="${path}"]`).first();
+    const result = page.locator(`.results li:nth-child(-n+5) a[href*="${path}"]`).first();
     await result.waitFor();
     await screenshot('search');
     await result.click();
@@ -61,7 +63,7 @@ async function lookUpFunction({ page, open }: Reader): Promise<void> {
 
 describe.each([desktop, phone])('at $width pixels', (screen) => {
   test.each([
-    ['the search leads to the page', search],
+    ['one of the first five results of a search leads to the page', search],
     ['every diagram is drawn', drawDiagrams],
     ['the API reference explains a function', lookUpFunction],
     ['each example Shoot gets its verdict, impact and path', checkExamples],
