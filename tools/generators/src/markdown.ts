@@ -23,7 +23,7 @@ export const item = (text: string, level = 0): string[] => wrap(text, `${'  '.re
 /** Markdown would read `<` as HTML, except in code. There it would print the entity as it is written. */
 export const escapeHtml = (text: string): string => text.replaceAll(/`[^`]*`|</g, (found) => (found === '<' ? '&lt;' : found));
 
-/** A list item of a text that may contain `<`. */
+/** A list item that may contain `<`. */
 export const plainItem = (text: string): string => item(escapeHtml(text)).join('\n');
 
 export const codeList = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
