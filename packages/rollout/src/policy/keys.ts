@@ -196,7 +196,7 @@ export const policyKeys = {
   },
   skipForeignCordons: {
     value: flag,
-    help: 'Whether automatic selection skips nodes that someone else cordoned.',
+    help: 'Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them.',
     default: true,
     isResolved: true,
     ignoredBy: {

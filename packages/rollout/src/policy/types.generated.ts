@@ -110,7 +110,10 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly vocabulary?: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. Default: `gardener-inplace`. No effect for `roll`. */
   readonly owner?: string;
-  /** Whether automatic selection skips nodes that someone else cordoned. Default: `true`. No effect for nodes that you select or `roll`. */
+  /**
+   * Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. Default: `true`. No
+   * effect for nodes that you select or `roll`.
+   */
   readonly skipForeignCordons?: boolean;
   /**
    * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such
@@ -207,7 +210,7 @@ export interface ResolvedPolicy extends CanonicalPolicy {
   readonly vocabulary: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. */
   readonly owner: string;
-  /** Whether automatic selection skips nodes that someone else cordoned. */
+  /** Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. */
   readonly skipForeignCordons: boolean;
   /**
    * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such
