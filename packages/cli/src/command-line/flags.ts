@@ -36,7 +36,7 @@ export const flags = {
   soak: {
     type: 'string',
     value: 'DURATION',
-    about: 'how long the --canary nodes must stay healthy, such as 2h (default: 1m with --canary)',
+    about: 'how long the --canary nodes must stay healthy, such as 1h30m or 2d; 1m with --canary alone',
   },
   'pause-between-waves': {
     type: 'string',

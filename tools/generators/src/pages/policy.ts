@@ -74,7 +74,7 @@ export async function policy(): Promise<Generated> {
   const { policySchema, keyRows } = await policyTable();
   const noteOn = ({ path }: Field): string => {
     const pools = keyRows.flatMap(([name, key]) => (name === path ? ignoredBy(key) : []));
-    return pools.length === 0 ? '' : `No effect for ${pools.join(' or ')}.`;
+    return pools.length === 0 ? '' : `No effect for ${pools.join(', or for ')}.`;
   };
   const lines = blocks(['# Policy fields'], prose(introduction), shortNames, policyChapters(fieldsOf(policySchema), '##', noteOn));
   return { outputs: [page('docs/reference/policy.md', 'packages/rollout/src/policy/keys.ts', lines)] };
