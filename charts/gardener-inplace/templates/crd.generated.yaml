@@ -535,7 +535,7 @@ spec:
                       type: string
                       pattern: "[\\s\\S]"
                     skipForeignCordons:
-                      description: "Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. Default: `true`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Whether automatic selection skips nodes that someone else cordoned. Default: `true`. Has no effect if `orchestrationType` is `Manual`."
                       type: boolean
                     drainDespiteImpossibleBudgets:
                       maxItems: 100

@@ -14,6 +14,7 @@ const ofAction = (list: string, longestTimeout: string): Readonly<Record<string,
 
 /** By path; `*` is an item of a list. The general text speaks of other kinds of pool, or has another default. */
 const descriptions: Readonly<Record<string, string>> = {
+  skipForeignCordons: 'Whether automatic selection skips nodes that someone else cordoned. Default: `true`.',
   window:
     'When nodes may be updated. An update starts only if it is expected to finish before the window closes. An InPlacePool has no Shoot, so with `shoot` no update ever starts. Default: always.',
   podHoldTimeout:
