@@ -16,7 +16,10 @@ export interface Store {
   get(resource: ResourceType, reference: Reference): KubeObject | undefined;
   /** In the order of namespace and name; all namespaces when none is given. */
   list(resource: ResourceType, namespace?: string): readonly KubeObject[];
-  /** Creates or replaces; uid, creationTimestamp, apiVersion and kind are filled in where absent. Watches see it. */
+  /**
+   * Creates or replaces; uid, creationTimestamp, apiVersion and kind are filled in where absent. Watches see it.
+   * An object that is put again with the same uid keeps its creationTimestamp, unless it states one.
+   */
   put<T extends SeedObject>(resource: ResourceType, object: T): KubeObject;
   /** Removes at once, finalizers or not. */
   remove(resource: ResourceType, reference: Reference): KubeObject | undefined;
@@ -105,7 +108,8 @@ export function createStore(served: ServedResources, options: { readonly compact
         .map(({ object }) => object),
     put: (resource, object) => {
       const definition = served.definitionOf(resource);
-      return write(definition, seeded(definition, Object.fromEntries(Object.entries(object)), options.now())).object;
+      const seed = Object.fromEntries(Object.entries(object));
+      return write(definition, seeded(definition, seed, collectionOf(definition), options.now())).object;
     },
     remove: (resource, reference) => erase(served.definitionOf(resource), reference)?.object,
     compact: () => history.compact(revision),
@@ -134,14 +138,16 @@ export function createStore(served: ServedResources, options: { readonly compact
   };
 }
 
-function seeded(resource: ResourceDefinition, object: JsonObject, now: Date): KubeObject {
+function seeded(resource: ResourceDefinition, object: JsonObject, collection: Collection, now: Date): KubeObject {
   const metadata = object['metadata'] as Metadata | undefined;
   if (!metadata?.name) throw new Error(`a ${resource.kind} needs metadata.name`);
   if (resource.namespaced && !metadata.namespace) throw new Error(`a ${resource.kind} needs metadata.namespace`);
+  const replaced = collection.get(metadata)?.object.metadata;
+  const created = replaced?.uid === metadata.uid ? replaced?.creationTimestamp : undefined;
   return {
     ...object,
     apiVersion: apiVersionOf(resource),
     kind: resource.kind,
-    metadata: { uid: randomUUID(), creationTimestamp: `${now.toISOString().slice(0, 19)}Z`, ...metadata },
+    metadata: { uid: randomUUID(), creationTimestamp: created ?? `${now.toISOString().slice(0, 19)}Z`, ...metadata },
   };
 }

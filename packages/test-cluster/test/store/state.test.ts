@@ -110,6 +110,19 @@ describe('the store in the test process', () => {
     expect(store.remove(resources.nodes, { name: 'a' })).toBeUndefined();
   });
 
+  it.each([
+    ['keeps the age of an object that is put again', { uid: 'first' }, '2026-03-01T10:00:00Z'],
+    ['takes another uid for a new object', { uid: 'second' }, '2026-03-01T10:00:01Z'],
+    ['takes a seed without a uid for a new object', {}, '2026-03-01T10:00:01Z'],
+    ['lets a seed state its age', { uid: 'first', creationTimestamp: '2020-01-01T00:00:00Z' }, '2020-01-01T00:00:00Z'],
+  ])('%s', async (_, metadata, created) => {
+    let time = '2026-03-01T10:00:00Z';
+    const { store } = await cluster({ now: () => new Date(time) });
+    store.put(resources.nodes, { metadata: { name: 'a', uid: 'first' } });
+    time = '2026-03-01T10:00:01Z';
+    expect(store.put(resources.nodes, { metadata: { name: 'a', ...metadata } }).metadata.creationTimestamp).toBe(created);
+  });
+
   it('says what is wrong with a seed', async () => {
     const { store } = await cluster();
     expect(() => store.put(resources.nodes, {})).toThrow('a Node needs metadata.name');
