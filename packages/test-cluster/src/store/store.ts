@@ -143,7 +143,7 @@ function seeded(resource: ResourceDefinition, object: JsonObject, collection: Co
   if (!metadata?.name) throw new Error(`a ${resource.kind} needs metadata.name`);
   if (resource.namespaced && !metadata.namespace) throw new Error(`a ${resource.kind} needs metadata.namespace`);
   const replaced = collection.get(metadata)?.object.metadata;
-  const created = replaced?.uid === metadata.uid ? replaced?.creationTimestamp : undefined;
+  const created = metadata.uid && replaced?.uid === metadata.uid ? replaced.creationTimestamp : undefined;
   return {
     ...object,
     apiVersion: apiVersionOf(resource),

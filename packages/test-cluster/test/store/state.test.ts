@@ -123,6 +123,13 @@ describe('the store in the test process', () => {
     expect(store.put(resources.nodes, { metadata: { name: 'a', ...metadata } }).metadata.creationTimestamp).toBe(created);
   });
 
+  it('does not take two objects without a uid for the same', async () => {
+    const server = await cluster({ now: () => new Date('2026-03-01T10:00:00Z') });
+    server.store.put(resources.nodes, { metadata: { name: 'a', creationTimestamp: '2020-01-01T00:00:00Z' } });
+    server.load(server.save().replaceAll(/^ +uid: .*\n/gm, ''));
+    expect(server.store.put(resources.nodes, { metadata: { name: 'a' } }).metadata.creationTimestamp).toBe('2026-03-01T10:00:00Z');
+  });
+
   it('says what is wrong with a seed', async () => {
     const { store } = await cluster();
     expect(() => store.put(resources.nodes, {})).toThrow('a Node needs metadata.name');
