@@ -26,7 +26,7 @@ const notes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => 
 };
 
 /** A forecast is passed around, so it says no more about checks and hooks than a rollout's record does. */
-function withNamesOnly(policy: PoolPolicy): PoolPolicy {
+function withNamesOnly(policy: SimulatedPool['policy']): SimulatedPool['policy'] {
   const [checks, hooks] = [policy.checks, policy.hooks].map((actions) =>
     actions?.map(({ name, when }) => ({ name, ...(when && { when }) })),
   );

@@ -3,7 +3,7 @@ import { readDuration } from '@gardener-inplace/api/helpers';
 import { own } from '../objects/helpers.js';
 import { type DriverName, type Key, type KeyName, keyRows, policyKeys } from './keys.js';
 import { canonicalPolicy } from './spellings.js';
-import type { PoolPolicy, ResolvedPolicy } from './types.generated.js';
+import type { CanonicalPolicy, PoolPolicy, ResolvedPolicy } from './types.generated.js';
 
 export type { CanonicalPolicy, PoolPolicy, ResolvedPolicy, RolloutSchedule } from './types.generated.js';
 export type { CandidateView, TimeWindow } from './values.js';
@@ -36,6 +36,10 @@ const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
     .map(([name, key]) => [name, key.default ?? millisecondsOf({}, key.millisecondsOf as Duration)]),
 );
 
+/** A policy as results hold it. An input may give a window as a string, but a result has it as an object. */
+export const withParsedWindow = (policy: PoolPolicy): CanonicalPolicy =>
+  ({ ...policy, ...(policy.window && canonicalPolicy({ window: policy.window })) }) as CanonicalPolicy;
+
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
   const resolved: Record<string, unknown> = Object.assign({}, defaults);
@@ -43,7 +47,7 @@ export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
   resolved['isDrainTimeoutStated'] = policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
   // An option that is undefined keeps its default.
   const stated = toPlain<PoolPolicy>(policy);
-  return { ...resolved, ...stated, ...(stated.window && canonicalPolicy({ window: stated.window })) } as ResolvedPolicy;
+  return { ...resolved, ...withParsedWindow(stated) } as ResolvedPolicy;
 }
 
 /** A key of a policy that has no effect under a driver. */

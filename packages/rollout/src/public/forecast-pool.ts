@@ -15,7 +15,7 @@ import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
 import { timeoutOf } from '../objects/time.js';
-import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
+import { type CanonicalPolicy, type PoolPolicy, resolvePolicy, withParsedWindow } from '../policy/policy.js';
 import type { RolloutAssumptions } from '../core/forecast/assumptions.js';
 import { forecastInput } from '../core/forecast/input.js';
 import { simulate } from '../core/forecast/simulate.js';
@@ -40,8 +40,8 @@ export interface PoolForecast {
   readonly rollout: RolloutForecast;
   /** Whether it assumes that a conductor selects the nodes. */
   readonly isConducted: boolean;
-  /** The policy that was simulated, with `changes` applied. */
-  readonly policy: PoolPolicy;
+  /** The policy that was simulated, with `changes` applied. A window that was given as a string is an object here. */
+  readonly policy: CanonicalPolicy;
   /** Undefined if neither machines nor the policy show it. */
   readonly drainTimeoutMilliseconds: number | undefined;
   /** Why the rollout may differ from the forecast, or from what was asked for. */
@@ -83,7 +83,7 @@ export function forecastPool(pool: NamedPool | NodePool | InPlacePoolSnapshot | 
     );
     return { ...forecast, drainTimeoutMilliseconds: drainTimeout(forecast.policy) };
   }
-  const policy = { ...options.policy, ...options.changes };
+  const policy = withParsedWindow({ ...options.policy, ...options.changes });
   const rollout = planRollout({ ...pool.snapshot, budgets }, policy, { ...options, now });
   return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: drainTimeout(policy), caveats: caveatsOf(view, policy, options) };
 }
@@ -101,7 +101,7 @@ function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string, options: Fore
 function ofNodes({ policy: own, options: asked = {}, ...snapshot }: NodesPool, now: string, options: ForecastPoolOptions): PoolForecast {
   const { pods } = readNodeObjects('forecastPool', { nodes: [], pods: options.pods ?? snapshot.pods });
   const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
-  const policy = { ...(options.policy ?? own), ...options.changes };
+  const policy = withParsedWindow({ ...(options.policy ?? own), ...options.changes });
   const found = rolloutOfNodes({ ...snapshot, pods, budgets }, resolvePolicy(policy), now, asked).rollout;
   const rollout = simulate('forecastPool', forecastInput(found), { ...options, now });
   return { rollout, isConducted: false, policy, drainTimeoutMilliseconds: found.policy.drainTimeoutMilliseconds, caveats: [] };
@@ -124,7 +124,8 @@ function conducted(pool: string, objects: Omit<ConductorSnapshot, 'pool' | 'leas
   const { lease, shootInfo, changes } = options;
   const stored = readConductorRecord(lease);
   const isReadable = stored.ok && (stored.value?.policyError === undefined || stored.value.endedAt !== undefined);
-  const policy = options.policy === undefined && isReadable ? runningPolicy(lease, changes) : { ...options.policy, ...changes };
+  const policy =
+    options.policy === undefined && isReadable ? runningPolicy(lease, changes) : withParsedWindow({ ...options.policy, ...changes });
   const { isDrainTimeoutStated, drainTimeoutMilliseconds } = resolvePolicy(policy);
   return {
     rollout: forecastConductor({ ...objects, pool, lease, shootInfo }, policy, options),

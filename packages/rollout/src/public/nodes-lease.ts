@@ -6,7 +6,7 @@ import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { groupBy, nameOf, parseJson } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
 import { checkPolicyInUse } from '../policy/check.js';
-import type { PoolPolicy } from '../policy/policy.js';
+import type { CanonicalPolicy, PoolPolicy } from '../policy/policy.js';
 import type { Gate } from '../core/gates/gate.js';
 import { setAsideKinds } from '../core/record/set-aside.js';
 
@@ -24,6 +24,12 @@ export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 's
   readonly options: NodesOptions;
   /** When read: why a plan may differ from the program's. The pool must then not count as complete. */
   readonly doubt?: string | undefined;
+}
+
+/** A pool that was read from its Lease. */
+interface StoredPool extends LeasedPool {
+  /** A window that was given as a string is an object here. */
+  readonly policy: CanonicalPolicy;
 }
 
 /** What is stored, as JSON. Later versions only add fields. */
@@ -125,7 +131,7 @@ function isDescription(value: unknown): value is Description {
 export function readNodesLease(
   lease: { readonly metadata?: Input<ObjectMeta> | undefined },
   allNodes: readonly Input<Node>[],
-): Result<LeasedPool> {
+): Result<StoredPool> {
   const { name = '', annotations = {} } = readableMetadata(lease);
   const found = parseJson(annotations[marks.nodesPool] ?? '');
   const target = annotations[targetAnnotation] ?? (isRecord(found) && found['target']);

@@ -1,6 +1,6 @@
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { withoutDefinitions } from '../../policy/actions.js';
-import type { PoolPolicy } from '../../policy/policy.js';
+import { type CanonicalPolicy, type PoolPolicy, withParsedWindow } from '../../policy/policy.js';
 import { rulesOf } from '../../policy/rules.js';
 import { canonicalPolicy } from '../../policy/spellings.js';
 import { type ConductorRecord, readConductorRecord, trimRecord } from './record.js';
@@ -15,14 +15,14 @@ import { recordWrite } from './writes.js';
  * @throws TypeError if the policy of a running rollout cannot be read. `readConductorRecord` reports that as `policyError`.
  * @example planConductor(snapshot, runningPolicy(snapshot.lease, { maxUnavailable: 3 }), new Date())
  */
-export function runningPolicy(lease: ConductorSnapshot['lease'], changes: PoolPolicy = {}): PoolPolicy {
+export function runningPolicy(lease: ConductorSnapshot['lease'], changes: PoolPolicy = {}): CanonicalPolicy {
   const stored = readConductorRecord(lease);
   const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   if (running?.policyError !== undefined)
     throw new TypeError(`runningPolicy: the stored policy cannot be read: ${running.policyError}. Upgrade, or pass a whole policy.`);
   const { canary, ...recorded } = running?.policy ?? {};
   // A new soak implies a canary even if there was none so far, and turning canaries off ends the soak.
-  return { ...(canary ? { canary } : {}), ...recorded, ...(changes.canary === 0 && { soak: '0s' }), ...changes };
+  return { ...(canary ? { canary } : {}), ...recorded, ...(changes.canary === 0 && { soak: '0s' }), ...withParsedWindow(changes) };
 }
 
 /**

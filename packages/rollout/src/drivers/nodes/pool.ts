@@ -32,7 +32,7 @@ import { recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
-const defaults: PoolPolicy = withPodHold({ vocabulary: 'gep' });
+const defaults: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
 
 /** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
 function readPool({ pool, review }: InPlacePoolSnapshot) {
