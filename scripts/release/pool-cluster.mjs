@@ -10,7 +10,7 @@ import { writeFiles } from './sandbox.mjs';
 export const hostNames = ['node-1', 'node-2', 'node-3'];
 
 const journal = 'var/lib/gardener-inplace-node-agent/journal.json';
-const limitMilliseconds = 300_000;
+const limitMilliseconds = 600_000;
 
 /** The file `held` keeps `apply` running, and `broken` makes it fail. */
 const programs = {

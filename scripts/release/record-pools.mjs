@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { startPoolCluster } from './pool-cluster.mjs';
+import { podOn, startPoolCluster } from './pool-cluster.mjs';
 import { byKey, openRelease } from './recording.mjs';
 
 const { packages, load, createSeries, store: storeSeries } = await openRelease('record-pools.mjs');
@@ -11,15 +11,37 @@ const { candidate, hostReport, selected } = marks;
 
 const says = (world, reason) => world.pool().status?.conditions.some((each) => each.reason === reason) === true;
 
+const isFirstUpdated = (world) => world.pool().status?.updatedNodes === 1;
+
+/** The application crashes on the canary until that stands against the version, which takes five minutes. Then its pod is deleted. */
+const crashOnCanary = async (world, until) => {
+  await until(() => isFirstUpdated(world));
+  const { store } = world.cluster;
+  const container = {
+    name: 'web',
+    ready: false,
+    restartCount: 5,
+    state: { waiting: { reason: 'CrashLoopBackOff' } },
+    lastState: { terminated: { exitCode: 1 } },
+  };
+  const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }], containerStatuses: [container] };
+  const pod = { ...podOn('node-1'), status };
+  store.put(world.resources.pods, pod);
+  await until(() => JSON.stringify(world.pool().status).includes('stands'));
+  store.remove(world.resources.pods, pod.metadata);
+};
+
 /** Each course ends half way. The pool is paused until all hosts have answered, so that `node-1` goes first. */
 const courses = {
   automatic: { spec: {}, isOver: (world) => world.host('node-2').history.includes('boot') },
   soaking: { spec: { policy: { canary: 1, soak: '1h' } }, isOver: (world) => says(world, 'Soaking') },
   failed: { spec: { policy: { vocabulary: 'shipped' } }, files: { broken: '' }, isOver: (world) => world.pool().status?.failedNodes === 1 },
-  manual: { spec: { orchestrationType: 'Manual' }, isOver: (world) => world.pool().status?.updatedNodes === 1 },
+  manual: { spec: { orchestrationType: 'Manual' }, isOver: isFirstUpdated },
+  'load-balancers': { spec: { policy: { loadBalancerDelay: '20s' } }, isOver: isFirstUpdated, isForAgent: false },
+  verdict: { spec: { policy: { canary: 1, soak: '1m' } }, meanwhile: crashOnCanary, isOver: () => true, isForAgent: false },
 };
 
-const record = async (name, { spec, files = {}, isOver }, folder) => {
+const record = async (name, { spec, files = {}, meanwhile, isOver, isForAgent = true }, folder) => {
   const world = await startPoolCluster(folder, packages, { ...spec, paused: true });
   const forController = createSeries((changes) => ({ now: new Date().toISOString(), changes }));
   // The journal's deadlines count from the boot.
@@ -29,11 +51,16 @@ const record = async (name, { spec, files = {}, isOver }, folder) => {
     forController.add(byKey([pool, ...nodes, ...world.pods()]));
     forAgent.add({ spec: pool.spec, node: nodes[0], ...world.host('node-1') });
   };
+  const until = (condition) =>
+    world.until(() => {
+      note();
+      return condition();
+    });
   try {
     world.write('node-1', files);
     world.cluster.onWrite(note);
     await world.run({ controller: packages, agents: packages });
-    await world.until(() => (note(), world.nodes().every(({ metadata }) => metadata.annotations?.[hostReport] !== undefined)));
+    await until(() => world.nodes().every(({ metadata }) => metadata.annotations?.[hostReport] !== undefined));
     const { store } = world.cluster;
     const pool = world.pool();
     store.put(world.resources.inPlacePools, {
@@ -42,19 +69,20 @@ const record = async (name, { spec, files = {}, isOver }, folder) => {
       spec: { ...pool.spec, paused: false },
     });
     if (spec.orchestrationType === 'Manual') {
-      await world.until(() => (note(), world.nodes().every(({ metadata }) => metadata.labels[candidate] !== undefined)));
+      await until(() => world.nodes().every(({ metadata }) => metadata.labels[candidate] !== undefined));
       const [node] = world.nodes();
       store.put(world.resources.nodes, {
         ...node,
         metadata: { ...node.metadata, labels: { ...node.metadata.labels, [selected]: 'true' } },
       });
     }
-    await world.until(() => (note(), isOver(world)));
+    await meanwhile?.(world, until);
+    await until(() => isOver(world));
   } finally {
     await world.stop();
   }
   storeSeries('controller', `pool-${name}`, forController);
-  storeSeries('node-agent', `pool-${name}`, forAgent);
+  if (isForAgent) storeSeries('node-agent', `pool-${name}`, forAgent);
 };
 
 for (const [name, course] of Object.entries(courses)) {

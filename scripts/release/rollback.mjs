@@ -18,6 +18,7 @@ const beforeFirstRelease = [
   '1330c7a4ea57332a7456c0b007bd05e8bbde76d6',
   '19d03a028f167bf30e3257c5b6edaf03b7258dbd',
   '417bbd0b1aed7f0166ed6ae172a4797c89d206a6',
+  '0d44562e53ca4047a321b7b4a33f2edfe1c2ec92',
 ];
 
 const programs = ['controller', 'node-agent', 'cli'];

@@ -80,7 +80,9 @@ const again = (name: string, release: string): Scenario => ({
 export const scenarios: readonly Scenario[] = [
   ...firstScenarios,
   withCanary,
-  ...['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) => again(name, '417bbd0')),
+  ...['417bbd0', '0d44562'].flatMap((release) =>
+    ['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) => again(name, release)),
+  ),
 ];
 
 /** Names the machine class that every machine must have from now on. */

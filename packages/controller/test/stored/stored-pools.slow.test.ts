@@ -5,6 +5,7 @@ import { createKubeClient, silentLogger } from '@gardener-inplace/kube-runtime';
 import { decodeNode, type NodeEvent, transitionNode } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf, stagingOf } from '@gardener-inplace/node-state/agent';
 import { claimId } from '@gardener-inplace/node-state/marks';
+import { setAsideWrite } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { runInPlacePools, sendWrites } from '../../src/index.js';
@@ -52,7 +53,8 @@ async function goOnFrom(state: StoredState) {
     const answer = node.status?.nodeInfo?.osImage === 'v2' ? 'up-to-date' : 'outdated';
     const last = hostReportOf(node);
     const heard = last?.heard === undefined ? undefined : latestClaimOf(node);
-    if (last?.state !== answer || last.heard !== heard) note(node, marks.hostReport, { revision, state: answer, at: now(), heard });
+    if (last?.state !== answer || last.heard !== heard)
+      note(node, marks.hostReport, { revision, state: answer, at: now(), heard, agentLevel: last?.agentLevel });
     else if (request !== undefined && report?.state !== 'staged') note(node, marks.staging, { state: 'staged', checksum: revision });
     else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started'))) seen.started.push(nameOf(node));
     else if (phaseOf(node) === 'Updating' && answer === 'outdated') patch(node, { status: { nodeInfo: { osImage: 'v2', bootID: 'new' } } });
@@ -93,7 +95,15 @@ async function goOnFrom(state: StoredState) {
       nodes().map(() => [{ pool: 'metal' }, [], false]),
     );
   }
-  return { seen, nodes, pool, send, pass, finish };
+
+  async function accept(workload: string): Promise<void> {
+    const snapshot = { pool: pool(), pools: [pool()], nodes: nodes(), pods: [], budgets: [], review: { errors: [], refusals: {} } };
+    const write = setAsideWrite(snapshot, workload, { as: 'accepted' }, { now: now() });
+    if (!write.ok) throw new Error(write.error.detail);
+    expect(await sendWrites([write.value!], client)).toMatchObject({ applied: true });
+  }
+
+  return { seen, nodes, pool, send, accept, pass, finish };
 }
 
 /** The last state for each combination of phases, in which the record is furthest ahead of the nodes. */
@@ -104,7 +114,7 @@ const landmarks = (release: string, course: string) =>
     state,
   }));
 
-describe.each(['19d03a0', '417bbd0'])('an InPlacePool that %s left half way', (release) => {
+describe.each(['19d03a0', '417bbd0', '0d44562'])('an InPlacePool that %s left half way', (release) => {
   const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(({ phases }) =>
     /Selected|Draining|Ready|Updating|Succ/.test(phases),
   );
@@ -133,5 +143,29 @@ describe.each(['19d03a0', '417bbd0'])('an InPlacePool that %s left half way', (r
     await send(nodes()[0]!, 'retry-requested');
     await finish();
     expect(seen.started).toEqual(['node-1', 'node-2', 'node-3']);
+  });
+});
+
+describe('an InPlacePool that 0d44562 left', () => {
+  const isExcluded = ({ state }: { readonly state: StoredState }): boolean =>
+    nodesOf(state).some(({ metadata }) => metadata?.labels?.[marks.excludeFromLoadBalancers] === 'gardener-inplace');
+
+  it.each(landmarks('0d44562', 'load-balancers').filter(isExcluded))(
+    'under loadBalancerDelay: goes on from $phases, and returns every node to its load balancers',
+    async ({ state }) => {
+      const { nodes, finish } = await goOnFrom(state);
+      await finish();
+      expect(JSON.stringify(nodes())).not.toMatch(/load-balancers|drain-not-before/);
+    },
+  );
+
+  it('with a verdict: stays stopped although the failing pod is gone, until the failure is accepted', async () => {
+    const { seen, pool, accept, pass, finish } = await goOnFrom(statesOf('0d44562', 'verdict').at(-1)!);
+    await pass(60 * minute);
+    expect(seen.started).toEqual([]);
+    expect(findCondition(pool(), 'Blocked')).toMatchObject({ status: 'True', message: expect.stringContaining('default/web') });
+    await accept('default/web');
+    await finish();
+    expect(seen.started.toSorted()).toEqual(['node-2', 'node-3']);
   });
 });

@@ -12,7 +12,6 @@ import { readStates, savedCluster, type StoredState } from './stored-states.js';
 const minute = 60_000;
 const names = ['node-1', 'node-2', 'node-3'];
 
-const statesOf = (course: string) => readStates({ release: '417bbd0', name: `update-${course}` });
 const nodesOf = ({ objects }: StoredState) => Object.values(objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
 const phaseOf = (node: Node) => decodeNode(node).phase;
 const isCordoned = ({ spec }: Node): boolean => spec?.unschedulable === true;
@@ -90,7 +89,8 @@ async function goOnFrom(state: StoredState) {
   return { store, updated, nodes, pass, finish, retry };
 }
 
-describe('a rollout that runNodeRollout of 417bbd0 left half way, with the option update', () => {
+describe.each(['417bbd0', '0d44562'])('a rollout that runNodeRollout of %s left half way, with the option update', (release) => {
+  const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
   const moments = statesOf('stopped').map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
 
   it.each(moments)('goes on from state $index, $phases, and repeats only an update that has no result', async ({ state }) => {

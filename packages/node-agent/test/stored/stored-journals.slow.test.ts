@@ -21,6 +21,10 @@ const courses = [
   { release: '417bbd0', course: 'failed-gep', states: 36, vocabulary: 'gep' },
   { release: '417bbd0', course: 'retried', states: 57, vocabulary: 'shipped' },
   { release: '417bbd0', course: 'replaced', states: 68, vocabulary: 'shipped' },
+  { release: '0d44562', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
+  { release: '0d44562', course: 'failed-gep', states: 36, vocabulary: 'gep' },
+  { release: '0d44562', course: 'retried', states: 57, vocabulary: 'shipped' },
+  { release: '0d44562', course: 'replaced', states: 68, vocabulary: 'shipped' },
 ] as const;
 
 const success = { shipped: { [marks.updateResult]: 'successful' }, gep: { [marks.updateSuccessful]: 'true' } } as const;

@@ -53,7 +53,7 @@ function order(host: Host, ...events: readonly ('retry-requested' | 'drained')[]
   }
 }
 
-describe.each(['19d03a0', '417bbd0'])('a host of an InPlacePool whose agent of %s was killed', (release) => {
+describe.each(['19d03a0', '417bbd0', '0d44562'])('a host of an InPlacePool whose agent of %s was killed', (release) => {
   const statesOf = (course: string) => readStates<StoredHost>(release, `pool-${course}`);
 
   /** What is left to do at each step of the journal's run. */
