@@ -99,8 +99,8 @@ export const marks = {
   /** Node label, set by the cluster's installer. Nodes with this label are updated one at a time. The value does not matter. */
   controlPlane: 'node-role.kubernetes.io/control-plane',
   /**
-   * Node label, set by the controller. Takes the node out of load balancers, with `loadBalancerDelay`. The controller removes the label
-   * only if its value is `gardener-inplace`.
+   * Node label, set by the controller. `true` takes the node out of load balancers, with `loadBalancerDelay`. The controller removes only
+   * a label that it set.
    */
   excludeFromLoadBalancers: 'node.kubernetes.io/exclude-from-external-load-balancers',
   // Beyond both vocabularies.
@@ -144,6 +144,8 @@ export const marks = {
   acceptEtcdOutage: 'inplace.gardener.cloud/accept-etcd-outage',
   /** Node annotation, set by the controller. Until when the drain waits for the node to leave its load balancers, in RFC 3339. */
   drainNotBefore: 'inplace.gardener.cloud/drain-not-before',
+  /** Node annotation, set by the controller. Says that the controller took the node out of load balancers, and will put it back. */
+  excludedByUs: 'inplace.gardener.cloud/excluded-from-load-balancers',
   /** Node annotation, set by the controller. Since when a node without a Machine has been waiting for its update, in RFC 3339. */
   waitingSince: 'inplace.gardener.cloud/waiting-since',
   /**

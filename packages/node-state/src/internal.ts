@@ -15,7 +15,14 @@ export {
 export { conductorPrefix, type DrainNote, drainNoteOf, isDenial, type Obstacle, type Room } from './node/drain-note.js';
 export { encodeEffects, type TaintEffect } from './node/encode.js';
 export { lint } from './node/lint.js';
-export { exclusionOf, exclusionRemoval, hasExclusionMarks, ownExclusion } from './node/load-balancers.js';
+export {
+  exclusionMarks,
+  exclusionOf,
+  exclusionRemoval,
+  hasExclusionMarks,
+  hasLostExclusion,
+  hasOwnExclusion,
+} from './node/load-balancers.js';
 export { hasRetryRequest, readMarks } from './node/marks.js';
 export { nodePatch } from './node/patch.js';
 export { poolNamedIn, suffixedKeys } from './node/pool-notes.js';

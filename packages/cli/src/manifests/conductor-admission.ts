@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import type { Manifest } from '@gardener-inplace/kube-runtime';
 
-const drainMarks = [marks.cordonOwner, marks.drain, marks.drainRefused, marks.drainNotBefore];
+const drainMarks = [marks.cordonOwner, marks.drain, marks.drainRefused, marks.drainNotBefore, marks.excludedByUs];
 
 /** The conductor's labels and annotations on a Node: the selection, its drain, the request to stage, and a canary's protection. */
 const ownMarks = {
@@ -76,12 +76,22 @@ function onlyOwnCordon(owner: string): object {
 const exclusionOf = (object: 'object' | 'oldObject'): string =>
   `${fieldOf(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
 
-/** The label's value names its owner. The conductor sets it only behind its own cordon. */
+const claimsExclusion = (object: 'object' | 'oldObject'): string =>
+  `${fieldOf(object, 'metadata.annotations')}[?"${marks.excludedByUs}"].hasValue()`;
+
+/** `hasOwnExclusion` of node-state, in CEL. */
+function hasOwnExclusion(object: 'object' | 'oldObject'): string {
+  const value = `${exclusionOf(object)}.orValue("")`;
+  return `(${value} == "gardener-inplace" || (${value} == "true" && ${claimsExclusion(object)}))`;
+}
+
+/** The conductor sets the label only behind its own cordon, and cannot claim one that is there already. */
 function onlyOwnExclusion(owner: string): object {
-  const isSame = `${exclusionOf('object')} == ${exclusionOf('oldObject')}`;
-  const isOwn = (object: 'object' | 'oldObject'): string => `${exclusionOf(object)}.orValue("") == "gardener-inplace"`;
-  const isSet = `!${exclusionOf('oldObject')}.hasValue() && ${isOwn('object')} && ${cordonOwnerOf('object')} == "${owner}"`;
-  const isRemoved = `${isOwn('oldObject')} && !${exclusionOf('object')}.hasValue()`;
+  const claimsNoMore = `(${claimsExclusion('oldObject')} || !${claimsExclusion('object')})`;
+  const wasFree = `(!${exclusionOf('oldObject')}.hasValue() || ${hasOwnExclusion('oldObject')})`;
+  const isSame = `${exclusionOf('object')} == ${exclusionOf('oldObject')} && ${claimsNoMore}`;
+  const isSet = `${wasFree} && ${hasOwnExclusion('object')} && ${cordonOwnerOf('object')} == "${owner}"`;
+  const isRemoved = `${hasOwnExclusion('oldObject')} && !${exclusionOf('object')}.hasValue() && !${claimsExclusion('object')}`;
   return refusing(
     `(${isSame}) || (${isSet}) || (${isRemoved})`,
     'the conductor may exclude only the nodes that it drains from load balancers, and lift only its own exclusion',

@@ -87,6 +87,6 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
   const expressions = items.flatMap(({ spec }) => spec?.validations ?? []).map(({ expression }) => expression);
   const allowed = expressions.flatMap((expression) => JSON.parse(/key in (\[.*?\])/.exec(expression)?.[1] ?? '[]') as string[]);
   // No drain is given up or delayed here, and the fields of `spec` are no marks.
-  const unused = [marks.drainRefused, marks.drainNotBefore, marks.excludeFromLoadBalancers];
+  const unused = [marks.drainRefused, marks.drainNotBefore, marks.excludedByUs, marks.excludeFromLoadBalancers];
   expect([code, new Set([...written, ...unused, 'taints', 'unschedulable'])]).toEqual([0, new Set(allowed)]);
 });

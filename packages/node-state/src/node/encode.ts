@@ -42,7 +42,8 @@ export type TaintEffect =
   | 'remove soft taint'
   | 'ask before reboot'
   | 'join queue'
-  | 'rejoin load balancers';
+  | 'rejoin load balancers'
+  | 'disown exclusion';
 
 interface Context extends EncodeContext {
   /** Names the pool on its candidates. */
@@ -140,6 +141,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (found.cordonOwner !== owner && !isCordonOfMachineController(found)) return;
     draft.unschedulable = false;
     draft.annotations[marks.cordonOwner] = null;
+  },
+  'disown exclusion': (draft) => {
+    draft.annotations[marks.excludedByUs] = null;
   },
   'rejoin load balancers': (draft, _, __, node) => {
     const { labels, annotations } = exclusionRemoval(node);

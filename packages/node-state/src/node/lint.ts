@@ -2,7 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { isReadyMarkCurrent, phaseOf } from './decode.js';
 import { conductorPrefix } from './drain-note.js';
-import { exclusionOf, ownExclusion } from './load-balancers.js';
+import { hasOwnExclusion } from './load-balancers.js';
 import { labelsOf, type NodeMarks, readMarks } from './marks.js';
 import { holdsSlot } from './phase.js';
 import { suffixedKeys } from './pool-notes.js';
@@ -58,7 +58,7 @@ export interface Finding {
     | 'CORDON_LEFT_BEHIND'
     /**
      * The node is uncordoned, but is still excluded from load balancers. Fix: If this lasts, remove the label
-     * `node.kubernetes.io/exclude-from-external-load-balancers`.
+     * `node.kubernetes.io/exclude-from-external-load-balancers` and the annotation `inplace.gardener.cloud/excluded-from-load-balancers`.
      */
     | 'EXCLUSION_LEFT_BEHIND';
   /** What is wrong. */
@@ -200,9 +200,9 @@ const checks: readonly Check[] = [
     finding: {
       code: 'EXCLUSION_LEFT_BEHIND',
       detail: 'the node is not cordoned, but an update still keeps it out of its load balancers',
-      help: `if this lasts, remove the label ${marks.excludeFromLoadBalancers}`,
+      help: `if this lasts, remove the label ${marks.excludeFromLoadBalancers} and the annotation ${marks.excludedByUs}`,
     },
-    found: ({ cordoned }, node) => !cordoned && exclusionOf(node) === ownExclusion,
+    found: ({ cordoned }, node) => !cordoned && hasOwnExclusion(node),
   },
 ];
 

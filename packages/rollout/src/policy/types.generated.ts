@@ -139,8 +139,10 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly waitMinReadySeconds?: boolean;
   /**
    * How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label
-   * `node.kubernetes.io/exclude-from-external-load-balancers` until it is uncordoned. The last node that can take traffic gets no label
-   * and does not wait. `0s` sets no label. Default: `0s`.
+   * `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load
+   * balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay
+   * if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no
+   * label and does not wait. `0s` sets no label. Default: `0s`.
    */
   readonly loadBalancerDelay?: string;
   /**

@@ -13,9 +13,12 @@ import { first, podOf, ready, type Rollout, second } from '../stories/world.js';
 
 const label = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const labelled = (value: string | null) => ({ metadata: { labels: { [label]: value } } });
+const claimed = { metadata: { labels: { [label]: 'true' }, annotations: { [marks.excludedByUs]: 'true' } } };
+const unclaimed = (value: string) => ({ metadata: { labels: { [label]: value }, annotations: { [marks.excludedByUs]: null } } });
 const excluded = ({ nodes }: Rollout): readonly string[] =>
   nodes.filter((node) => node.metadata?.labels?.[label] !== undefined).map(nameOf);
-const traces = ({ nodes }: Rollout): readonly string[] => JSON.stringify(nodes).match(/exclude-from-external|drain-not-before/g) ?? [];
+const traces = ({ nodes }: Rollout): readonly string[] =>
+  JSON.stringify(nodes).match(/exclude-from-external|excluded-from-load|drain-not-before/g) ?? [];
 const outsider = (patch: Partial<Node> = {}): Node => ({ metadata: { name: 'other' }, status: { conditions: [ready] }, ...patch });
 
 function finish(pool: Rollout): void {
@@ -40,6 +43,8 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
     const pool = poolOf();
     pool.after(0);
     expect([excluded(pool), pool.state()]).toEqual([[first], 'away 1']);
+    // Calico obeys no other value.
+    expect(pool.node(first).metadata?.labels?.[label]).toBe('true');
     expect(pool.said()).toContain('node-01 LEAVING_LOAD_BALANCERS: leaving its load balancers until 2026-11-30T12:03');
     pool.after(2);
     expect([pool.pods.length, pool.drained().filter(() => kind !== 'conductor')]).toEqual([1, []]);
@@ -69,13 +74,39 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
 
   it.each([
     ['before the update', (pool: Rollout) => pool.change(first, labelled('')).after(0), ''],
-    ['during the update', (pool: Rollout) => [pool.after(0), pool.change(first, labelled('true'))], 'true'],
+    ['to true before the update', (pool: Rollout) => pool.change(first, labelled('true')).after(0), 'true'],
+    ['during the update', (pool: Rollout) => [pool.after(0), pool.change(first, labelled('keep'))], 'keep'],
+    ['to true over the label of 0d44562', (pool: Rollout) => [pool.after(0), pool.change(first, unclaimed('true'))], 'true'],
   ])('leaves a label that somebody else set %s', (_, happens, value) => {
     const pool = poolOf({}, 3);
     happens(pool);
     finish(pool);
     expect([excluded(pool), pool.node(first).metadata?.labels?.[label]]).toEqual([[first], value]);
     expect(traces(pool)).toHaveLength(1);
+  });
+
+  it.each([
+    ['waits', () => undefined],
+    ['is being updated', (pool: Rollout) => pool.after(3)],
+    ['has failed', (pool: Rollout) => [pool.after(3), pool.fail(first).after(0)]],
+  ])('leaves a true that somebody set after removing ours, while the node %s', (state, happens) => {
+    const pool = poolOf({}, 3);
+    pool.after(0);
+    happens(pool);
+    pool.change(first, labelled(null)).after(0);
+    pool.change(first, labelled('true'));
+    if (state === 'has failed') pool.retry(first);
+    finish(pool);
+    expect([excluded(pool), traces(pool).length]).toEqual([[first], 1]);
+  });
+
+  it('keeps the delay and removes the label that 0d44562 wrote', () => {
+    const pool = poolOf();
+    pool.after(0);
+    pool.change(first, unclaimed('gardener-inplace')).after(2);
+    expect([excluded(pool), pool.pods.length]).toEqual([[first], 1]);
+    finish(pool);
+    expect(traces(pool)).toEqual([]);
   });
 
   it('does not put back a label that somebody removed', () => {
@@ -166,10 +197,13 @@ describe.each(draining)('loadBalancerDelay: %s', (kind) => {
     expect(traces(pool)).toEqual([]);
   });
 
-  it('removes a label that another program left on a node in service', () => {
+  it.each([
+    ['our label', claimed],
+    ['the label of 0d44562', labelled('gardener-inplace')],
+  ])('removes %s from a node that another program returned to service', (_, left) => {
     const pool = poolOf({ loadBalancerDelay: '0s' }, 1);
     finish(pool);
-    pool.change(first, labelled('gardener-inplace'));
+    pool.change(first, left);
     expect(lint(pool.node(first)).map(({ code }) => code)).toEqual(['EXCLUSION_LEFT_BEHIND']);
     pool.after(0);
     expect([traces(pool), lint(pool.node(first))]).toEqual([[], []]);

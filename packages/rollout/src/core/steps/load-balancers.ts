@@ -1,6 +1,6 @@
 // The first part of a drain under `loadBalancerDelay`: the node leaves its load balancers while its pods still serve.
 import { marks } from '@gardener-inplace/api';
-import { exclusionOf, nodePatch, ownExclusion } from '@gardener-inplace/node-state/internal';
+import { exclusionMarks, exclusionOf, hasOwnExclusion, nodePatch } from '@gardener-inplace/node-state/internal';
 import { endOfDelay, takesTraffic } from '../../node/load-balancers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
@@ -9,8 +9,6 @@ import type { RolloutContext } from '../types.js';
 
 /** Another leader's clock may be this far ahead. */
 const clockSkew = minute;
-
-const withLabel = { labels: { [marks.excludeFromLoadBalancers]: ownExclusion } };
 
 /** No pod is evicted, and no update starts. */
 export interface LoadBalancerWait {
@@ -30,7 +28,7 @@ export function loadBalancerWait(rollout: RolloutContext, each: RolloutNode, sin
   const time = Date.parse(rollout.now);
   const delay = rollout.rules().loadBalancerDelay;
   const end = endOfDelay(each.node);
-  if (delay > 0 && needsLabel(rollout, each, since)) return { until: undefined, writes: [waitUntil(each, time + delay, withLabel)] };
+  if (delay > 0 && needsLabel(rollout, each, since)) return { until: undefined, writes: [waitUntil(each, time + delay, exclusionMarks)] };
   if (end === undefined || end <= time) return undefined;
   const isShortened = end > time + delay + clockSkew;
   return { until: timestamp(end), writes: isShortened ? [waitUntil(each, time + delay)] : [] };
@@ -42,7 +40,7 @@ export function loadBalancerWait(rollout: RolloutContext, each: RolloutNode, sin
  */
 function needsLabel({ cluster, disruptions }: RolloutContext, { node, marks: found }: RolloutNode, since: string): boolean {
   const end = endOfDelay(node);
-  if (exclusionOf(node) !== undefined) return exclusionOf(node) === ownExclusion && end === undefined;
+  if (exclusionOf(node) !== undefined) return hasOwnExclusion(node) && end === undefined;
   // A label that somebody removed is not put back, because two programs could undo each other's writes for ever.
   const wasRemoved = end !== undefined && end > Date.parse(since);
   if (wasRemoved || !found.cordoned) return false;
@@ -52,12 +50,12 @@ function needsLabel({ cluster, disruptions }: RolloutContext, { node, marks: fou
 /** For a node that is past its drain and has lost our label, as with a conductor that was evicted from it. Nothing waits for that. */
 export function exclusionWrites(rollout: RolloutContext, each: RolloutNode): readonly Write[] {
   const isDue = rollout.rules().loadBalancerDelay > 0 && endOfDelay(each.node) === undefined && needsLabel(rollout, each, rollout.now);
-  return isDue ? [waitUntil(each, Date.parse(rollout.now), withLabel)] : [];
+  return isDue ? [waitUntil(each, Date.parse(rollout.now), exclusionMarks)] : [];
 }
 
-function waitUntil({ node }: RolloutNode, end: number, changes: object = {}): Write {
+function waitUntil({ node }: RolloutNode, end: number, changes: Partial<typeof exclusionMarks> = {}): Write {
   const { resourceVersion } = node.metadata ?? {};
-  const annotations = { [marks.drainNotBefore]: timestamp(end) };
+  const annotations = { ...changes.annotations, [marks.drainNotBefore]: timestamp(end) };
   const metadata = { ...(resourceVersion !== undefined && { resourceVersion }), ...changes, annotations };
   return nodePatch(node, { subresource: undefined, body: { metadata } });
 }

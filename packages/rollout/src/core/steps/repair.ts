@@ -1,5 +1,11 @@
 import type { Effect } from '@gardener-inplace/node-state';
-import { isClaimOver, isReadyMarkCurrent, isTakenUpElsewhere, type TaintEffect } from '@gardener-inplace/node-state/internal';
+import {
+  hasLostExclusion,
+  isClaimOver,
+  isReadyMarkCurrent,
+  isTakenUpElsewhere,
+  type TaintEffect,
+} from '@gardener-inplace/node-state/internal';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
@@ -48,6 +54,9 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   }
   if (found.claim !== undefined && !found.candidate && !isUpdated) {
     return ['the candidate label was removed while the node holds a slot', ['add candidate']];
+  }
+  if (hasLostExclusion(each.node)) {
+    return ['the label that excludes the node from load balancers was changed or removed', ['disown exclusion']];
   }
   return undefined;
 }

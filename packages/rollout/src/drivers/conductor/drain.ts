@@ -1,6 +1,6 @@
 // The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes last: slot, cordon, evictions, label.
 import { marks } from '@gardener-inplace/api';
-import { type DrainNote, drainNoteOf, exclusionRemoval, hasExclusionMarks } from '@gardener-inplace/node-state/internal';
+import { type DrainNote, drainNoteOf, exclusionRemoval, hasExclusionMarks, hasLostExclusion } from '@gardener-inplace/node-state/internal';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
@@ -63,6 +63,7 @@ export function drainStep(view: ConductorView, rollout: ConductorRollout, each: 
   const [{ now, cluster, disruptions }, since] = [rollout, conductedSince(node)];
   if (found.cordonOwner === undefined && !each.isCandidate && node.metadata?.annotations?.[marks.drainRefused] !== undefined)
     return [nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } })];
+  if (hasLostExclusion(node)) return [nodeWrite('note', each, { annotations: { [marks.excludedByUs]: null } })];
   const isHandedOver = each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
   if (isHandedOver && cluster.evictions !== undefined) return having('note', exclusionWrites(rollout, each));
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.

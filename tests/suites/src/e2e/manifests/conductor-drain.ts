@@ -8,12 +8,13 @@ const [own, other] = ['inplace-conductor-gpu', 'inplace-conductor-storage'];
 const member = { [marks.pool]: 'gpu' };
 const candidate = { ...member, [marks.candidate]: 'true' };
 
-const node = (labels: Readonly<Record<string, string>>, unschedulable = false, owner?: string): Node => ({
-  metadata: { labels, annotations: owner === undefined ? {} : { [marks.cordonOwner]: owner, [marks.drain]: '{}' } },
+const node = (labels: Readonly<Record<string, string>>, unschedulable = false, owner?: string, more = {}): Node => ({
+  metadata: { labels, annotations: owner === undefined ? {} : { [marks.cordonOwner]: owner, [marks.drain]: '{}', ...more } },
   spec: { unschedulable },
 });
 
 const exclusion = <Value extends string | null>(value: Value) => ({ [marks.excludeFromLoadBalancers]: value });
+const claim = { [marks.excludedByUs]: 'true' };
 
 const nodes = {
   candidate: node(candidate),
@@ -24,8 +25,11 @@ const nodes = {
   'own-cordon-left': node({}, true, own),
   'own-name-updated': node(member, false, own),
   'own-name-left': node({}, false, own),
-  'own-exclusion': node({ ...candidate, ...exclusion('gardener-inplace') }, true, own),
-  'own-exclusion-left': node(exclusion('gardener-inplace'), true, own),
+  'own-exclusion': node({ ...candidate, ...exclusion('true') }, true, own, claim),
+  'own-exclusion-left': node(exclusion('true'), true, own, claim),
+  'earlier-exclusion': node({ ...candidate, ...exclusion('gardener-inplace') }, true, own),
+  'changed-exclusion': node({ ...candidate, ...exclusion('keep') }, true, own, claim),
+  'persons-true': node({ ...candidate, ...exclusion('true') }, true, own),
   'persons-exclusion': node({ ...candidate, ...exclusion('') }, true, own),
   'persons-cordon': node(candidate, true),
   'persons-cordon-left': node({}, true),
@@ -46,8 +50,8 @@ const unmark = patch(undefined, null, { [marks.drain]: null });
 const [allowed, byCordon, byPool] = ['allowed', 'cordon only candidates, and lift only its own', 'only nodes of pool gpu'];
 
 const byExclusion = 'lift only its own exclusion';
-const exclude = patch(undefined, undefined, { [marks.drainNotBefore]: '2026-11-30T12:00:00Z' }, exclusion('gardener-inplace'));
-const rejoin = patch(null, null, { [marks.drain]: null, [marks.drainNotBefore]: null }, exclusion(null));
+const exclude = patch(undefined, undefined, { ...claim, [marks.drainNotBefore]: '2026-11-30T12:00:00Z' }, exclusion('true'));
+const rejoin = patch(null, null, { [marks.drain]: null, [marks.drainNotBefore]: null, [marks.excludedByUs]: null }, exclusion(null));
 
 /** Node, patch, and words of the answer. */
 const cases: readonly (readonly [keyof typeof nodes, object, string])[] = [
@@ -79,6 +83,13 @@ const cases: readonly (readonly [keyof typeof nodes, object, string])[] = [
   ['candidate', exclude, byExclusion],
   ['own-exclusion', rejoin, allowed],
   ['own-exclusion-left', rejoin, allowed],
+  ['earlier-exclusion', exclude, allowed],
+  ['earlier-exclusion', rejoin, allowed],
+  ['changed-exclusion', patch(undefined, undefined, { [marks.excludedByUs]: null }), allowed],
+  ['changed-exclusion', rejoin, byExclusion],
+  ['candidate', patch(undefined, undefined, claim), byExclusion],
+  ['persons-true', exclude, byExclusion],
+  ['persons-true', rejoin, byExclusion],
   ['persons-exclusion', exclude, byExclusion],
   ['persons-exclusion', rejoin, byExclusion],
   ['persons-cordon', cordon, byCordon],
