@@ -27,10 +27,9 @@ const workloads = ['Deployment', 'DaemonSet'].map((kind) => ({
 
 /** Keeps buildah's images and Helm's files in the folder, and the maintainer's logins away from both. The host stands in for Docker Hub. */
 const environmentIn = (folder, host, helm) => {
-  // Without root, overlays cannot be mounted for others to read.
-  const driver = process.getuid() === 0 ? 'overlay' : 'vfs';
+  // The driver vfs would copy the whole file system for every layer, and fill a hosted runner's disk.
   const storage = `[storage]
-driver = "${driver}"
+driver = "overlay"
 graphroot = "${folder}/storage"
 runroot = "${folder}/run"
 rootless_storage_path = "${folder}/storage"
@@ -51,7 +50,7 @@ skip_mount_home = "true"
   };
 };
 
-/** The same files under both architectures, which works because nothing runs in the last stage of the Dockerfile. */
+/** Both architectures get this machine's programs, so Node runs in either image. */
 const pushStandInBase = async ({ folder, host, buildah }) => {
   const { commitStandInBase } = await fromSuites('image/stand-in-base');
   await buildah('manifest', 'create', 'bases');
@@ -60,6 +59,16 @@ const pushStandInBase = async ({ folder, host, buildah }) => {
     await buildah('manifest', 'add', 'bases', `containers-storage:localhost/base:${arch}`);
   }
   await buildah('manifest', 'push', '--tls-verify=false', '--all', 'bases', `docker://${host}/library/node:${baseTag()}`);
+};
+
+/** Looks from inside the container, because only root can mount one for others to read. */
+const checkArchitecture = async (buildah, container, architecture) => {
+  const { architectureFile } = await fromSuites('image/stand-in-base');
+  const evaluate = async (expression) => (await buildah('run', container, 'node', '--print', expression)).trim();
+  const base = await evaluate(`fs.readFileSync('${architectureFile}', 'utf8')`);
+  assert.equal(base, architecture, `the image for ${architecture} is built on the base for ${base}`);
+  const machine = await evaluate(`String(fs.readFileSync('/app/bin/gardener-inplace-node-agent').readUInt16LE(18))`);
+  assert.equal(Number(machine), machines[architecture], `the image for ${architecture} has the agent of another architecture`);
 };
 
 const checkImages = async ({ host, buildah }, version, results) => {
@@ -80,8 +89,7 @@ const checkImages = async ({ host, buildah }, version, results) => {
     const container = (
       await buildah('from', '--quiet', '--tls-verify=false', `--arch=${architecture}`, `${results.image}@${digest}`)
     ).trim();
-    const agent = join((await buildah('mount', container)).trim(), 'app/bin/gardener-inplace-node-agent');
-    assert.equal(readFileSync(agent).readUInt16LE(18), machines[architecture], `the agent in the image is not for ${architecture}`);
+    await checkArchitecture(buildah, container, architecture);
     if (architecture !== process.arch.replace('x64', 'amd64')) continue;
     for (const folder of programs) {
       const program = folder === 'cli' ? 'kubectl-inplace' : `gardener-inplace-${folder}`;

@@ -56,7 +56,7 @@ const nodeIn = (file, pattern) => {
 };
 
 /** The tag of the image `node` that ours is built on. */
-export const baseTag = () => nodeIn('Dockerfile', /^FROM \S+\/node:(\S+) AS base$/m);
+export const baseTag = () => nodeIn('Dockerfile', /^FROM .+\/node:(\S+) AS base$/m);
 
 /** The version of Node inside the agent's executable. */
 export const agentNode = () => nodeIn('tools/agent-binary/src/node-release.ts', /nodeVersion = '([\d.]+)'/);

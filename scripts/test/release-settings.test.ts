@@ -45,3 +45,12 @@ it('the Dockerfile pins each base to the same exact version', () => {
   const bases = readFileSync(inRoot('Dockerfile'), 'utf8').match(/(?<=^FROM .*)\S+\/\S+/gm) ?? [];
   expect([...new Set(bases)]).toEqual([expect.stringMatching(/\/node:\d+\.\d+\.\d+-slim$/)]);
 });
+
+// Debian's buildah builds the right images without this, so a rehearsal on Debian would not notice.
+it('every stage of the Dockerfile names its platform', () => {
+  const dockerfile = readFileSync(inRoot('Dockerfile'), 'utf8');
+  expect(dockerfile.split('\nFROM ')[0]).toContain('\nARG TARGETPLATFORM\n');
+  const stages = dockerfile.match(/^FROM .*/gm) ?? [];
+  const platformOf = (stage: string): string => (/ AS build/.test(stage) ? 'BUILDPLATFORM' : 'TARGETPLATFORM');
+  expect(stages.map((stage) => /--platform=\$\{?(\w+)/.exec(stage)?.[1])).toEqual(stages.map(platformOf));
+});

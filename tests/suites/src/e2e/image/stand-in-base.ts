@@ -1,12 +1,15 @@
 // No public image registry is used, so this machine's Node, npm and shell stand in for the base of the Dockerfile.
 import { existsSync } from 'node:fs';
-import { copyFile, cp, mkdir, realpath, symlink } from 'node:fs/promises';
+import { copyFile, cp, mkdir, realpath, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { run } from '../real-node/parts/run.js';
 
 const forBuild = ['/bin/sh', '/bin/ln', '/bin/mkdir', '/bin/tar', '/bin/gzip', '/usr/bin/env'];
 const forAgentPods = ['/bin/sleep', '/usr/bin/nsenter'];
 const trustedCertificates = '/etc/ssl/certs/ca-certificates.crt';
+
+/** Names the architecture that the base claims. An image's own metadata cannot show which base it was built on. */
+export const architectureFile = '/etc/stand-in-architecture';
 
 /**
  * Makes it an image in buildah's storage.
@@ -20,7 +23,8 @@ export async function commitStandInBase(
   arch = process.arch.replace('x64', 'amd64'),
 ): Promise<void> {
   await writeBase(folder);
-  const registry = (await run('npm', ['config', `--arch=${arch}`, 'get', 'registry'])).trim();
+  await writeFile(join(folder, architectureFile), arch);
+  const registry = (await run('npm', ['config', 'get', 'registry'])).trim();
   const env = [
     'PATH=/usr/bin:/bin',
     `NODE_EXTRA_CA_CERTS=${trustedCertificates}`,
