@@ -8,6 +8,7 @@ export class ClusterProblem extends Error {
       | 'MANIFEST_NOT_YAML'
       | 'MANIFEST_INVALID'
       | 'MANIFEST_MISSING'
+      | 'NODE_FAILED'
       | 'NOT_OBSERVED'
       | 'PROCESS_FAILED'
       | 'TIMELINE_NOT_WRITTEN',

@@ -44,6 +44,17 @@ describe('programs', () => {
     await programs.start(noisy, [], join(directory, 'missing', 'log')).ended;
   });
 
+  it.each([
+    ["console.error('no'); process.exitCode = 3", { end: 3, output: 'no' }],
+    ["process.kill(process.pid, 'SIGUSR2')", { end: 'SIGUSR2', output: '' }],
+    ["process.kill(process.pid, 'SIGKILL')", undefined],
+    ["console.log('done')", undefined],
+  ])('that run %s have the crash %j', async (code, crash) => {
+    const log = join(directory, 'log');
+    await programs.start(script(code), [], log).ended;
+    expect(programs.firstCrash()).toEqual(crash && { log, ...crash });
+  });
+
   it('are asked nothing, and end by themselves', async () => {
     expect(await programs.run(script("console.log('done')"), [])).toEqual({ code: 0, output: 'done' });
   });

@@ -1,12 +1,40 @@
+import { basename, relative } from 'node:path';
 import { marks, type Node } from '@gardener-inplace/api';
 import type { KubeError } from '@gardener-inplace/kube-runtime';
+import { decodeNode } from '@gardener-inplace/node-state';
 import type { Landscape } from '../landscape/landscape.js';
+import type { Crash } from '../landscape/programs.js';
 import type { Versions } from '../manifests/versions.js';
 import { ClusterProblem } from '../problem.js';
 
+export const keepLogs = '`npm start -- --keep` keeps the logs';
+
 /** @throws ClusterProblem NOT_OBSERVED unless the condition holds */
 export function check(holds: boolean, where: string, detail: string): asserts holds {
-  if (!holds) throw new ClusterProblem('NOT_OBSERVED', { where, detail, help: '`npm start -- --keep` keeps the logs' });
+  if (!holds) throw new ClusterProblem('NOT_OBSERVED', { where, detail, help: keepLogs });
+}
+
+/** No step of the quickstart retries a node, so one that has failed would be waited for in vain. */
+export function checkNoFailure(nodes: readonly Node[]): void {
+  for (const node of nodes) {
+    const { phase, marks: found } = decodeNode(node);
+    if (phase !== 'Failed') continue;
+    const name = node.metadata?.name ?? '';
+    const detail = `the update of ${name} failed: ${found.failureMessage ?? 'it gave no reason'}`;
+    throw new ClusterProblem('NODE_FAILED', { where: `Node/${name}`, detail, help: keepLogs });
+  }
+}
+
+/** Enough for an error with its stack. */
+const quotedLines = 15;
+
+/** An agent that crashes cannot report a failure, and its node never comes back. */
+export function checkNoCrash(crash: Crash | undefined, directory: string): void {
+  if (crash === undefined) return;
+  const { log, end, output } = crash;
+  const lastLines = output.split('\n').slice(-quotedLines);
+  const detail = [`${basename(log, '.log')} ended with ${end}`, ...lastLines].join('\n    ');
+  throw new ClusterProblem('PROCESS_FAILED', { where: relative(directory, log), detail, help: keepLogs });
 }
 
 /** A program must have exited with 0. */

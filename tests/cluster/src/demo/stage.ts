@@ -30,5 +30,5 @@ export async function startStage({ cluster, observer, manifests, screen, keep, u
   const landscape = await startLandscape({ ground, manifests, keep, logs, imageWithoutGPUs: badImage, undo });
   if (keep) screen.line(`files and logs are in ${landscape.directory}`);
   const views = createViews((resource) => cluster.store.list(resource));
-  return { cluster, observer, manifests, screen, landscape, views, wait: createWaits(cluster, manifests, views, screen) };
+  return { cluster, observer, manifests, screen, landscape, views, wait: createWaits(cluster, manifests, views, screen, landscape) };
 }

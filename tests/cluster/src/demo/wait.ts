@@ -4,10 +4,12 @@ import type { run } from '@gardener-inplace/cli';
 import type { Workload } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { falseIfLate, until } from '@gardener-inplace-tests/cluster/until';
+import type { Landscape } from '../landscape/landscape.js';
 import { progressLine, type Views } from '../landscape/views.js';
 import type { Manifests } from '../manifests/contents.js';
 import { poolsOf } from '../manifests/pools.js';
 import { ClusterProblem } from '../problem.js';
+import { checkNoCrash, checkNoFailure, keepLogs } from './checks.js';
 import type { Screen } from './screen.js';
 
 /** Without progress for this long, the wait says what it is waiting for. */
@@ -20,6 +22,8 @@ interface Display {
   /** Shows the current state and returns it. A state that was not seen before is progress. */
   readonly showProgress?: (() => string) | undefined;
   readonly line: Screen['line'];
+  /** The folder with the programs' logs. */
+  readonly logs: string;
 }
 
 /** Resolves when the condition holds. It is asked again after every stored write, since some states last only a moment. */
@@ -27,7 +31,7 @@ export async function waitUntil(
   cluster: Pick<TestCluster, 'onWrite'>,
   what: string,
   condition: () => boolean,
-  { showProgress = () => '', line }: Display,
+  { showProgress = () => '', line, logs }: Display,
 ): Promise<void> {
   let wake = (): void => undefined;
   const stopListening = cluster.onWrite(() => wake());
@@ -46,12 +50,12 @@ export async function waitUntil(
   try {
     while (!holds) {
       if (await advancesWithin(slowSeconds)) continue;
-      line(`still waiting for ${what}; a busy machine takes longer`);
+      line(`still waiting for ${what}; the logs are in ${logs}`);
       if (await advancesWithin(hungSeconds - slowSeconds)) continue;
       throw new ClusterProblem('NOT_OBSERVED', {
         where: what,
         detail: `no progress for ${hungSeconds / 60} minutes`,
-        help: '`npm start -- --keep` keeps the logs',
+        help: keepLogs,
       });
     }
   } finally {
@@ -59,7 +63,7 @@ export async function waitUntil(
   }
 }
 
-/** Each wait fails with NOT_OBSERVED after ten minutes without progress. */
+/** Each wait fails at once if a node fails or a program crashes, and after ten minutes without progress. */
 export interface Waits {
   /** `show` names the pools whose progress is shown meanwhile. */
   until(what: string, condition: () => boolean, options?: { readonly show: readonly string[] }): Promise<void>;
@@ -73,7 +77,7 @@ export interface Waits {
 
 const countRunning = (pods: readonly Pod[]): number => pods.filter(({ status }) => status?.phase === 'Running').length;
 
-export function createWaits(cluster: TestCluster, manifests: Manifests, views: Views, screen: Screen): Waits {
+export function createWaits(cluster: TestCluster, manifests: Manifests, views: Views, screen: Screen, landscape: Landscape): Waits {
   const pools = poolsOf(manifests);
   const countNodes = (): number => pools.reduce((sum, { name }) => sum + views.nodes(name).length, 0);
   const isServed = ({ kind = '', metadata, spec }: Workload): boolean =>
@@ -82,8 +86,14 @@ export function createWaits(cluster: TestCluster, manifests: Manifests, views: V
     screen.live(lines);
     return lines.join('\n');
   };
-  const wait = (what: string, condition: () => boolean, showProgress?: () => string): Promise<void> =>
-    waitUntil(cluster, what, condition, { showProgress, line: screen.line });
+  const wait = (what: string, condition: () => boolean, showProgress?: () => string): Promise<void> => {
+    const holds = (): boolean => {
+      checkNoFailure(views.nodes());
+      checkNoCrash(landscape.programs.firstCrash(), landscape.directory);
+      return condition();
+    };
+    return waitUntil(cluster, what, holds, { showProgress, line: screen.line, logs: landscape.directory });
+  };
   return {
     until: (what, condition, options) => {
       const progress = options && (() => live(options.show.map((pool) => progressLine(pool, views.report(pool)))));

@@ -23,6 +23,15 @@ export interface Program {
   kill(signal?: 'SIGKILL' | 'SIGTERM'): void;
 }
 
+/** A program that ended with an error. */
+export interface Crash {
+  readonly log: string;
+  /** Its exit code or signal. */
+  readonly end: number | string;
+  /** The end of what it printed. */
+  readonly output: string;
+}
+
 /** Child processes that end with this one, whatever ends it. */
 export interface Programs {
   /**
@@ -32,11 +41,25 @@ export interface Programs {
   start(program: string, args: readonly string[], log: string): Program;
   /** Runs a program to its end. Code null: it was killed or could not be started. */
   run(program: string, args: readonly string[]): Promise<{ readonly code: number | null; readonly output: string }>;
+  /** The first crash of a program from `start`. SIGKILL and SIGTERM are none, because they play reboots and restarts. */
+  firstCrash(): Crash | undefined;
   /** Kills what is left and lets nothing start any more. */
   stop(): Promise<void>;
 }
 
 const mostOutput = 65_536;
+
+const plannedEnds = [0, 'SIGKILL', 'SIGTERM'];
+
+/** Returns a function that gives the end of the output so far. */
+function recordOutput(child: ChildProcess): () => string {
+  let output = '';
+  const keep = (chunk: Buffer): void => void (output = (output + chunk.toString('utf8')).slice(-mostOutput));
+  child.stdout?.on('data', keep);
+  child.stderr?.on('data', keep);
+  child.on('error', ({ message }) => keep(Buffer.from(message)));
+  return () => output.trim();
+}
 
 /** SIGKILL leaves no time to end others. The pipe to each breaks then, and what is loaded before the program ends it. */
 const untilPipeBreaks = 'data:text/javascript,process.stdin.once("close",()=>process.exit(1)).resume().unref()';
@@ -44,6 +67,7 @@ const untilPipeBreaks = 'data:text/javascript,process.stdin.once("close",()=>pro
 export function createPrograms(): Programs {
   const running = new Set<Program>();
   let isStopped = false;
+  let firstCrash: Crash | undefined;
   const killAll = (): void => running.forEach((program) => program.kill());
   process.once('exit', killAll);
 
@@ -79,19 +103,21 @@ export function createPrograms(): Programs {
       streams.forEach((stream) => stream?.pipe(output, { end: false }));
       // A log that cannot be written must not hold up who writes it.
       output.on('error', () => streams.forEach((stream) => stream?.unpipe(output).resume()));
+      const printed = recordOutput(child);
+      child.once('close', (code, signal) => {
+        const end = code ?? signal ?? 0;
+        if (!plannedEnds.includes(end)) firstCrash ??= { log, end, output: printed() };
+      });
       const ended = program.ended.then(() => finished(output.end())).catch(() => undefined);
       return { ...program, ended };
     },
     run: async (file, args) => {
       const { child, program } = launch(file, args);
-      let output = '';
-      const keep = (chunk: Buffer): void => void (output = (output + chunk.toString('utf8')).slice(-mostOutput));
-      child.stdout?.on('data', keep);
-      child.stderr?.on('data', keep);
-      child.on('error', ({ message }) => keep(Buffer.from(message)));
+      const printed = recordOutput(child);
       await program.ended;
-      return { code: child.exitCode, output: output.trim() };
+      return { code: child.exitCode, output: printed() };
     },
+    firstCrash: () => firstCrash,
     stop: async () => {
       isStopped = true;
       process.off('exit', killAll);

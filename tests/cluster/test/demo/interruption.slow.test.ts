@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
+import { hasProc, type QuickstartProcess, startQuickstart } from './quickstart-process.js';
 
 // On two busy cores, the start of 15 agents alone can take a minute.
 
 let quickstart: QuickstartProcess;
 afterEach(() => quickstart.dispose());
 
-describe('an interrupted quickstart leaves neither process nor directory', () => {
+(hasProc ? describe : describe.skip)('on Linux, an interrupted quickstart leaves neither process nor directory', () => {
   it.each([
     ['SIGTERM', 'Creating a Shoot', 143],
     ['SIGINT', 'of 15 nodes have joined', 130],

@@ -1,9 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '@gardener-inplace-tests/cluster/until';
 import { sampleManifests } from '../../src/files.js';
+
+/** Without Linux's /proc, no process is found. */
+export const hasProc = existsSync('/proc/sys');
 
 /** The built quickstart as a process of its own, with a directory for temporary files that nobody else uses. */
 export interface QuickstartProcess {
@@ -11,6 +14,8 @@ export interface QuickstartProcess {
   /** Resolves once the output holds the text. Rejects with what the process said if it ends without it. */
   said(text: string): Promise<void>;
   readonly ended: Promise<{ readonly code: number | null; readonly output: string; readonly errors: string }>;
+  /** The folders of its machines. */
+  machines(): readonly string[];
   /** Files in the directory and processes that were started with a path in it. */
   leftovers(): readonly string[];
   /** The latter alone. */
@@ -40,6 +45,11 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
       await until(`the words "${text}"`, () => hasEnded || output.includes(text), { pauseMilliseconds: 10 });
       if (!output.includes(text)) throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
     },
+    machines: () => {
+      const landscape = readdirSync(directory).find((name) => name.startsWith('gardener-inplace-')) ?? '';
+      const machines = join(directory, landscape, 'machines');
+      return readdirSync(machines).map((name) => join(machines, name));
+    },
     leftovers: () => [...readdirSync(directory), ...processesNaming(directory)],
     processes: () => processesNaming(directory),
     dispose: async () => {
@@ -47,12 +57,13 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
       await ended;
       // The scripts of an agent outlive it and may still write. Only their environment names the directory.
       await until('the end of its scripts', () => processesNaming(directory, 'environ').length === 0);
-      rmSync(directory, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
     },
   };
 }
 
 function processesNaming(text: string, where: 'cmdline' | 'environ' = 'cmdline'): readonly string[] {
+  if (!hasProc) return [];
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map((pid) => processFile(pid, where))

@@ -17,7 +17,7 @@ afterEach(() => {
   expect(writes.listenerCount('write')).toBe(0);
 });
 
-const slow = 'still waiting for nodes; a busy machine takes longer';
+const slow = 'still waiting for nodes; the logs are in /logs';
 
 it.each<[string, (minute: number) => string, string[]]>([
   ['says nothing while there is progress', (minute) => `${minute} nodes`, ['done']],
@@ -34,7 +34,8 @@ it.each<[string, (minute: number) => string, string[]]>([
     return ++minute >= 30;
   };
   const lines: string[] = [];
-  const end = await waitUntil(cluster, 'nodes', condition, { showProgress: () => stateAt(minute), line: (text) => lines.push(text) }).then(
+  const display = { showProgress: () => stateAt(minute), line: (text: string) => lines.push(text), logs: '/logs' };
+  const end = await waitUntil(cluster, 'nodes', condition, display).then(
     () => 'done',
     (error: { code: string }) => error.code,
   );
@@ -43,7 +44,7 @@ it.each<[string, (minute: number) => string, string[]]>([
 
 it('sees a state that lasts for two turns of the event loop after a write', async () => {
   let holds = false;
-  const waiting = waitUntil(cluster, 'a moment', () => holds, { line: () => undefined });
+  const waiting = waitUntil(cluster, 'a moment', () => holds, { line: () => undefined, logs: '/logs' });
   await nextTurn();
   holds = true;
   writes.emit('write');

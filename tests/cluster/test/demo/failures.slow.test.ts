@@ -1,0 +1,22 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, it } from '@jest/globals';
+import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
+
+let quickstart: QuickstartProcess;
+afterEach(() => quickstart.dispose());
+
+it.each([
+  ['an update fails', 'run/refuse-update', /^NODE_FAILED: the update of (\S+) failed: .*the disk is full[^]*where: Node\/\1\n/],
+  [
+    'an agent does not start after the reboot',
+    'etc/node-agent.yaml',
+    /^PROCESS_FAILED: node-agent ended with \d[^]*nonsense[^]*where: machines\/\S+\/node-agent.log\n/,
+  ],
+])('the quickstart names the node and the cause if %s', async (_, file, message) => {
+  quickstart = startQuickstart();
+  await quickstart.said('15 nodes are ready');
+  for (const machine of quickstart.machines()) writeFileSync(join(machine, file), 'nonsense: true\n');
+  const { code, errors } = await quickstart.ended;
+  expect([code, errors]).toEqual([1, expect.stringMatching(message)]);
+});
