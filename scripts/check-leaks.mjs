@@ -32,7 +32,7 @@ const rules = [
   { what: 'a path of one machine', pattern: /(?:^|[\s"'`(=:])\/(?:work|root|(?:home|Users)\/[\w.-]+)\/[\w.-]/ },
   { what: 'a path of one machine', pattern: new RegExp(literally(root)) },
   { what: 'the address of a registry', pattern: new RegExp(registryHosts()) },
-  // `… ? describe : describe.skip` is for the tests that need upstream's files.
+  // `… ? describe : describe.skip` is for the tests that need Linux or upstream's files.
   {
     what: 'a focused or skipped test',
     pattern:

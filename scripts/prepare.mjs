@@ -4,7 +4,7 @@ import { closeSync, openSync, writeSync } from 'node:fs';
 import { assemblePrograms, isAssembled } from './packages/root-package.mjs';
 import { bundle } from './stages/bundle.mjs';
 import { since } from './stages/duration.mjs';
-import { requireNode } from './stages/require-node.mjs';
+import { requireNode } from './stages/requirements.mjs';
 import { packageNames, root } from './stages/root.mjs';
 import { toStderr } from './stages/stage.mjs';
 

@@ -1,5 +1,5 @@
 // `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that one run shows all there is to mend.
-import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { build } from './build.mjs';
 import { checks } from './checks.mjs';
 import { jest } from './jest.mjs';
@@ -8,6 +8,8 @@ import { stage } from './stage.mjs';
 
 const quickChecks = Object.keys(checks).filter((name) => checks[name].isQuick);
 const otherChecks = Object.keys(checks).filter((name) => !checks[name].isQuick);
+
+const lacking = existsSync('/proc/sys') ? "upstream's files" : "Linux's /proc, or upstream's files";
 
 const realPrograms = 'The manual and the suites against real programs: `.ci/run` and `npm run verify`. See tests/README.md.';
 const leftOutOfQuick = [
@@ -62,7 +64,7 @@ const runTests = async ({ names, jestArgs, level, notes = [] }) => {
 
   const failures = codes.filter(([, code]) => code !== 0);
   const others = failures.filter(([title]) => title !== 'jest').length;
-  if (tests.skipped > 0 && jestArgs.length === 0) console.log("The skipped tests need upstream's files; see docs/maintainers/testing.md.");
+  if (tests.skipped > 0 && jestArgs.length === 0) console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
   for (const note of built === 0 ? notes : []) console.log(note);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   console.log(`${tests.passed} passed, ${tests.failed + others} failed, ${tests.skipped} skipped`);

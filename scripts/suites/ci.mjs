@@ -1,6 +1,6 @@
 // Runs the stages that `.ci/run` passes on standard input.
 import { text } from 'node:stream/consumers';
-import { requireNode } from '../stages/require-node.mjs';
+import { requireNode } from '../stages/requirements.mjs';
 import { parseStages } from './ci-stages.mjs';
 import { runStages } from './run-stages.mjs';
 

@@ -142,11 +142,14 @@ describe('logs', () => {
   });
 });
 
-it('a process that outlives its stage is killed, and fails it', async () => {
-  const started = join(folder, 'started');
-  const script = `setsid sh -c 'touch ${started}; sleep 600' &\nuntil [ -e ${started} ]; do sleep 0.05; done`;
-  const { code, output } = await run([stage(script)]);
-  expect([code, output]).toEqual([1, expect.stringMatching(/FAILED: it left processes running: .*sleep 600/)]);
+const describeOnLinux = existsSync('/proc/sys') ? describe : describe.skip;
+
+describeOnLinux("with Linux's /proc", () => {
+  it('a process that outlives its stage is killed, and fails it', async () => {
+    const script = `node -e "child_process.spawn('sleep', ['600'], { detached: true, stdio: 'inherit' }).unref()"`;
+    const { code, output } = await run([stage(script)]);
+    expect([code, output]).toEqual([1, expect.stringMatching(/FAILED: it left processes running: .*sleep 600/)]);
+  });
 });
 
 it('an interruption ends the running stage, starts no other, and fails the run', async () => {

@@ -124,7 +124,7 @@ describe('§9.r exec plugins', () => {
 
   it.each([
     ['that is missing', '/nowhere/plugin', /did not start: ENOENT$/],
-    ['that fails', '/bin/false', /ended with 1$/],
+    ['that fails', '/usr/bin/false', /ended with 1$/],
     ['that says nothing of use', '/bin/echo', /no credential$/],
   ])('%s is an error in words', async (_, command, message) => {
     const { tlsUrl } = await startServer();

@@ -47,13 +47,14 @@ async function take(path: string, own: string): Promise<AgentLock> {
 
 async function holderOf(content: string): Promise<number | undefined> {
   const pid = Number(content.split(' ')[0]);
-  return content === `${pid} ${await identityOf(pid)}` ? pid : undefined;
+  const identity = await identityOf(pid);
+  return identity !== undefined && content === `${pid} ${identity}` ? pid : undefined;
 }
 
 /** Drafts of a live process stay: it is trying to take the lock right now. */
 async function removeLeftovers(lock: string): Promise<void> {
   for (const name of await readdir(dirname(lock))) {
-    const isDeadDraft = name.startsWith(`${basename(lock)}.`) && (await identityOf(Number(name.split('.').at(-1)))) === 'gone';
+    const isDeadDraft = name.startsWith(`${basename(lock)}.`) && (await identityOf(Number(name.split('.').at(-1)))) === undefined;
     if (isDeadDraft || name.endsWith(temporarySuffix)) await succeeds(rm(join(dirname(lock), name)));
   }
 }
@@ -70,11 +71,21 @@ async function release(path: string, own: string): Promise<void> {
   if ((await textOf(path)) === own) await rm(path, { force: true }).catch(unlessCode('EROFS'));
 }
 
-/** Boot id and start time of a process, or `gone` if it is dead or a zombie. */
-async function identityOf(pid: number): Promise<string> {
+/** Boot id and start time of a process. Undefined if it is dead or a zombie. */
+async function identityOf(pid: number): Promise<string | undefined> {
   const [state, ...fields] = (await textOf(`/proc/${pid}/stat`)).replace(/^.*\) /s, '').split(' ');
   const started = fields[18];
-  return state === 'Z' || started === undefined ? 'gone' : `${(await textOf('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
+  // Without /proc, as for a simulated machine on macOS, the id alone has to do.
+  if (started === undefined) return exists(pid) ? 'running' : undefined;
+  return state === 'Z' ? undefined : `${(await textOf('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
+}
+
+function exists(pid: number): boolean {
+  try {
+    return pid > 0 && process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
 }
 
 const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');

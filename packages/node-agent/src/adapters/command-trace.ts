@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
@@ -12,8 +13,8 @@ export const outputBytes = { most: 1024 * 1024, kept: 64 * 1024 } as const;
 /** Where `sync`, `mkfifo` and `cat` are looked for after the command's own PATH. */
 export const systemPath = '/usr/bin:/bin';
 
-/** A directory that stands in for a node has one file system. */
-export const syncArguments = (root: string): readonly string[] => (root === '/' ? [] : ['-f', root]);
+/** A directory that stands in for a node has one file system. Only Linux can sync that alone. */
+export const syncArguments = (root: string): readonly string[] => (root !== '/' && existsSync('/proc/sys') ? ['-f', root] : []);
 
 export const notSynced = 'what it wrote could not be synced to the disk';
 
@@ -26,7 +27,7 @@ export const notSynced = 'what it wrote could not be synced to the disk';
  */
 const supervisor = `'use strict';
 const { spawn, spawnSync } = require('node:child_process');
-const { closeSync, constants, fsyncSync, ftruncateSync, openSync, readSync, renameSync, rmSync, writeSync } = require('node:fs');
+const { closeSync, constants, existsSync, fsyncSync, ftruncateSync, openSync, readSync, renameSync, rmSync, writeSync } = require('node:fs');
 const { Socket } = require('node:net');
 const { dirname } = require('node:path');
 const [file, command, ...args] = process.argv.slice(2);
@@ -73,7 +74,7 @@ const finishOutput = () => {
   spawn('cat', [], { env, detached: true, stdio: [reader, 'ignore', 'ignore'] }).on('error', () => {});
 };
 const sync = (tries) => {
-  const { status, signal } = spawnSync('sync', root === '/' ? [] : ['-f', root], { env });
+  const { status, signal } = spawnSync('sync', root !== '/' && existsSync('/proc/sys') ? ['-f', root] : [], { env });
   return status === 0 || (signal !== null && tries > 1 && sync(tries - 1));
 };
 // If the disk is full, the agent still sees the exit status.

@@ -33,6 +33,9 @@ describe("the agent's lock", () => {
 
   it.each([
     ['a process that is gone', '4194399 boot 1'],
+    ['a process that is gone, and had no /proc', '4194399 running'],
+    ['a process that is gone, and took itself for gone', '4194399 gone'],
+    ['a number that means a process group', '0 running'],
     ['a number that was given again', `${process.pid} boot 1`],
     ['an earlier boot', `1 boot 1`],
     ['nobody', ''],

@@ -12,6 +12,7 @@ import {
   createSystemctl,
   paths,
 } from '../../src/index.js';
+import { describeOnLinux } from '../linux.js';
 
 let root: string;
 let commands: CommandRunner;
@@ -56,7 +57,7 @@ const timeOut = async (lines: string): Promise<CommandResult> => {
   return running;
 };
 
-describe('the OS update command', () => {
+describeOnLinux('the OS update command', () => {
   it('is found below the root, gets its arguments as they are, and knows root and attempt', async () => {
     const command = script('update', 'echo "$2"; echo "$INPLACE_ROOT $INPLACE_ATTEMPT" >&2; exit 3');
     expect(await commands.run(request(command, { args: ['--to', '$(id) *'] }), signal)).toEqual({
@@ -186,7 +187,7 @@ describe('a prefix that leads to where this Node.js is not', () => {
   });
 });
 
-describe('the trace of a command', () => {
+describeOnLinux('the trace of a command', () => {
   const attempt = (): string => `test-${root}`;
 
   /** Starts it, and leaves it alone as soon as it runs. */

@@ -5,6 +5,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { createHostInfo, createKubeletProbe, createRootedFiles } from '../../src/index.js';
+import { describeOnLinux } from '../linux.js';
 
 let root: string;
 beforeEach(() => {
@@ -38,6 +39,11 @@ describe('the host below a root', () => {
   it("is this machine when the root is '/'", async () => {
     const host = createHostInfo(createRootedFiles('/'), { nodeName: 'node-1', bootIdPath: join(root, 'run/boot-id') });
     expect(await host.hostname()).toBe(hostname());
+  });
+});
+
+describeOnLinux('a Linux host', () => {
+  it("has the kernel's boot id", async () => {
     expect(await createHostInfo(createRootedFiles('/'), { nodeName: 'node-1' }).bootID()).toBe(
       readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim(),
     );

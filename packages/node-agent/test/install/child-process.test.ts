@@ -2,16 +2,19 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
 import { childOf } from '../../src/install/child-process.js';
+import { describeOnLinux } from '../linux.js';
 
-it.each([
-  ['cat; true', 'cat'],
-  ['exec cat', undefined],
-])('the child of a shell that runs "%s" is %s', async (script, name) => {
-  const shell = spawn('sh', ['-c', script]);
-  shell.stdin.write('started');
-  await once(shell.stdout, 'data');
-  const found = await childOf(shell.pid!);
-  shell.stdin.end();
-  await once(shell, 'exit');
-  expect(found).toBe(name);
+describeOnLinux('on Linux', () => {
+  it.each([
+    ['cat; true', 'cat'],
+    ['exec cat', undefined],
+  ])('the child of a shell that runs "%s" is %s', async (script, name) => {
+    const shell = spawn('sh', ['-c', script]);
+    shell.stdin.write('started');
+    await once(shell.stdout, 'data');
+    const found = await childOf(shell.pid!);
+    shell.stdin.end();
+    await once(shell, 'exit');
+    expect(found).toBe(name);
+  });
 });

@@ -10,3 +10,12 @@ export const requireNode = () => {
   console.error(`Node ${needed.major}.${needed.minor} or newer is needed, this is ${process.version}.`);
   process.exit(1);
 };
+
+/** The build starts `npx` without a shell, and the simulated machines are shell scripts. Neither works on Windows itself. */
+export const requireUnix = () => {
+  if (process.platform !== 'win32') return;
+  console.error(
+    'This command needs Linux or macOS. On Windows, use WSL: run `wsl --install`, then install Node.js and clone the repository there.',
+  );
+  process.exit(1);
+};
