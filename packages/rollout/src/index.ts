@@ -55,7 +55,7 @@ export type { Blocker, BlockerAction } from './objects/blocker.js';
 export type { Unreadable } from './objects/read.js';
 export type { Decision, DecisionKind, Write } from './objects/write.js';
 export { checkPolicy, type PolicyError } from './policy/check.js';
-export type { CandidateView, PoolPolicy, TimeWindow } from './policy/policy.js';
+export type { CandidateView, CanonicalPolicy, PoolPolicy, TimeWindow } from './policy/policy.js';
 export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './public/forecast-pool.js';
 export { rolloutHistory } from './public/history.js';
 export { type NamedPool, type PoolObjects, poolSnapshots } from './public/pool-snapshots.js';

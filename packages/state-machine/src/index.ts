@@ -79,6 +79,7 @@ export {
   type Call,
   type CallAnswer,
   type CandidateView,
+  type CanonicalPolicy,
   checkDrain,
   checkPolicy,
   type ConductorNode,

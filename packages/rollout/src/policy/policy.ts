@@ -36,9 +36,15 @@ const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
     .map(([name, key]) => [name, key.default ?? millisecondsOf({}, key.millisecondsOf as Duration)]),
 );
 
-/** A policy as results hold it. An input may give a window as a string, but a result has it as an object. */
-export const withParsedWindow = (policy: PoolPolicy): CanonicalPolicy =>
-  ({ ...policy, ...(policy.window && canonicalPolicy({ window: policy.window })) }) as CanonicalPolicy;
+/**
+ * A policy as results hold it. An input may give a window as a string, but a result has it as an object. A misspelt window stays as it
+ * is, for `checkPolicy` and the planners to refuse.
+ */
+export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
+  let isMisspelt = false;
+  const { window } = canonicalPolicy({ window: policy.window }, () => (isMisspelt = true));
+  return (window === undefined || isMisspelt ? policy : { ...policy, window }) as CanonicalPolicy;
+}
 
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {

@@ -195,7 +195,7 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly maximumParallelEvictions?: number;
 }
 
-/** A policy as `checkPolicy` returns it, with each value in one form. */
+/** A policy as results hold it, such as that of `checkPolicy`. A window that was given as a string is an object here. */
 export interface CanonicalPolicy extends PoolPolicy {
   /**
    * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update

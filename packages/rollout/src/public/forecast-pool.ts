@@ -40,7 +40,7 @@ export interface PoolForecast {
   readonly rollout: RolloutForecast;
   /** Whether it assumes that a conductor selects the nodes. */
   readonly isConducted: boolean;
-  /** The policy that was simulated, with `changes` applied. A window that was given as a string is an object here. */
+  /** The policy that was simulated, with `changes` applied. */
   readonly policy: CanonicalPolicy;
   /** Undefined if neither machines nor the policy show it. */
   readonly drainTimeoutMilliseconds: number | undefined;

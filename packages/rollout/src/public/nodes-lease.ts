@@ -26,12 +26,6 @@ export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 's
   readonly doubt?: string | undefined;
 }
 
-/** A pool that was read from its Lease. */
-interface StoredPool extends LeasedPool {
-  /** A window that was given as a string is an object here. */
-  readonly policy: CanonicalPolicy;
-}
-
 /** What is stored, as JSON. Later versions only add fields. */
 interface Description {
   readonly labels: LeasedPool['labels'];
@@ -131,7 +125,7 @@ function isDescription(value: unknown): value is Description {
 export function readNodesLease(
   lease: { readonly metadata?: Input<ObjectMeta> | undefined },
   allNodes: readonly Input<Node>[],
-): Result<StoredPool> {
+): Result<Omit<LeasedPool, 'policy'> & { readonly policy: CanonicalPolicy }> {
   const { name = '', annotations = {} } = readableMetadata(lease);
   const found = parseJson(annotations[marks.nodesPool] ?? '');
   const target = annotations[targetAnnotation] ?? (isRecord(found) && found['target']);

@@ -1,7 +1,7 @@
 // The compiler checks half of this: each input takes a string, and each result has the narrower type that programs rely on.
 import { expect, it } from '@jest/globals';
 import { runningPolicy } from '../../src/conductor.js';
-import { forecastPool, type PoolPolicy, type TimeWindow } from '../../src/index.js';
+import { checkPolicy, forecastPool, type PoolPolicy, type TimeWindow } from '../../src/index.js';
 import { describeNodesLease, type LeasedPool, readNodesLease } from '../../src/nodes.js';
 import { Controlled } from '../stories/gardener-pools.js';
 import { InPlace, Plain } from '../stories/plain-pools.js';
@@ -32,4 +32,11 @@ it.each<[string, (policy: PoolPolicy) => Result]>([
   const night = { days: ['Sat'], start: '22:00', end: '04:00' };
   expect(resultOf({ window: 'Sat 22:00-04:00' }).window).toEqual(night);
   expect(resultOf({ window: ['Sat 22:00-04:00'] }).window).toEqual([night]);
+});
+
+it.each(['Weekends 22:00-04:00', 'Sat,Snu 22:00-04:00'])('the misspelt window %s is refused, and never read as another day', (window) => {
+  const policy = { window };
+  expect(checkPolicy(runningPolicy(undefined, policy)).ok).toBe(false);
+  for (const pool of [machines, manual, { ...new Plain().snapshot(), policy }])
+    expect(() => forecastPool(pool, { now, policy })).toThrow('which is not a day');
 });

@@ -94,7 +94,7 @@ ${fields(optional, ([name]) => name in scheduleKeys)}}
 export interface PoolPolicy extends RolloutSchedule {
 ${fields(optional, ([name]) => !(name in scheduleKeys))}}
 
-/** A policy as \`checkPolicy\` returns it, with each value in one form. */
+/** A policy as results hold it, such as that of \`checkPolicy\`. A window that was given as a string is an object here. */
 export interface CanonicalPolicy extends PoolPolicy {
 ${fields(canonical, ([, key]) => key.value.spelledType !== undefined)}}
 
