@@ -54,6 +54,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
   let mayBeMarked = false;
   let mayBeCordoned = false;
   let hasBegun = false;
+  let hasWarnedOfNote = false;
   let review = { at: -Infinity, mayEvict: dryRun === 'client' };
 
   /** Returns why marks may be left. */
@@ -88,6 +89,11 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
     },
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
+      // A drain cannot do without its marks: it would evict pods from a node that is still in its load balancers.
+      if (purpose === 'note' && !hasWarnedOfNote && error?.message.includes('the conductor may') === true) {
+        hasWarnedOfNote = true;
+        onWarning?.(`may not mark node ${object.name} (${error.message}); apply the manifests again to let its drain go on`);
+      }
       const [what, help] = own(optional, purpose)?.(object.name) ?? [];
       if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code)) return false;
       // One node that refuses writes must not make the conductor hand over the others with their pods.
