@@ -32,6 +32,8 @@ jobs:
         with:
           path: ~/.cache/gardener-inplace
           key: go-programs-${{ runner.arch }}-${{ hashFiles('tests/**/go.sum', 'tests/**/*.go') }}
+      - name: Update the lists of apt, with which the manual's check fetches promtool
+        run: sudo apt-get update
       - run: .ci/run
       - name: Keep the logs of a failure
         if: failure() || cancelled()

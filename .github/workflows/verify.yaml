@@ -47,6 +47,9 @@ jobs:
       - name: Install the registry of the release rehearsal
         if: inputs.suite == 'release'
         run: sudo apt-get install --yes --no-install-recommends docker-registry
+      - name: Build the control plane first, and give the disk space of Go's caches to the rehearsal
+        if: inputs.suite == 'release'
+        run: npm run control-plane && go clean -cache -modcache
       - run: npm run verify -- "$SUITE" ${{ inputs.all && '--all' || '' }}
       - name: Keep the logs of a failure
         if: failure() || cancelled()

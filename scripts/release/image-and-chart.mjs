@@ -1,7 +1,7 @@
 // The rehearsal of publish-image.mjs: the real command pushes to a registry on loopback, and Helm installs the chart from there.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { published } from '../packages/pack.mjs';
 import { readJson } from '../stages/root.mjs';
@@ -176,5 +176,6 @@ export const publishImageAndChart = async ({ folder: home, repository }) => {
     // Leaves no mount, and no file that only a user namespace can remove.
     await place.buildah('rm', '--all');
     await place.buildah('rmi', '--all', '--force');
+    rmSync(folder, { recursive: true, force: true });
   }
 };

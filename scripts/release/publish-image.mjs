@@ -36,7 +36,7 @@ const pushImage = async ({ image, version, source, commit, isPlainHttp }) => {
   const labels = Object.entries({ version, source, revision: commit }).map(
     ([key, value]) => `--label=org.opencontainers.image.${key}=${value}`,
   );
-  await mustRun('buildah', ['build', tls, '--layers', '--platform=linux/amd64,linux/arm64', `--manifest=${list}`, ...labels, root]);
+  await mustRun('buildah', ['build', tls, '--platform=linux/amd64,linux/arm64', `--manifest=${list}`, ...labels, root]);
   const digestFile = join(out, 'image-digest');
   await mustRun('buildah', ['manifest', 'push', tls, '--all', '--rm', `--digestfile=${digestFile}`, list, `docker://${image}:${version}`]);
   return readFileSync(digestFile, 'utf8').trim();

@@ -13,7 +13,7 @@ const says = (world, reason) => world.pool().status?.conditions.some((each) => e
 
 const isFirstUpdated = (world) => world.pool().status?.updatedNodes === 1;
 
-/** The application crashes on the canary until that stands against the version, which takes five minutes. Then its pod is deleted. */
+/** The application crashes on the canary for five minutes, which stops the rollout. Then its pod is deleted. */
 const crashOnCanary = async (world, until) => {
   await until(() => isFirstUpdated(world));
   const { store } = world.cluster;
