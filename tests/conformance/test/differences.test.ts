@@ -6,7 +6,8 @@ import { expectedAreas } from '../src/expected-areas.js';
 
 const sources = join(import.meta.dirname, '../src');
 const document = readFileSync(join(import.meta.dirname, '../../../docs/reference/differences.md'), 'utf8');
-const namesIn = (folder: string): readonly string[] => (existsSync(join(sources, folder)) ? readdirSync(join(sources, folder)) : []);
+const namesIn = (folder: string): readonly string[] =>
+  existsSync(join(sources, folder)) ? readdirSync(join(sources, folder)).filter((name) => !name.startsWith('.')) : [];
 const caseFiles = [...new Set([...namesIn('adapters'), ...namesIn('differences').map((name) => basename(name, '.ts'))])];
 
 // One after the other: jest's module loader trips over modules that are imported twice at once.

@@ -51,7 +51,8 @@ function renderTable({ kubernetes, gardener, node, oldestNode, oldestTypeScript 
 /** The files that follow from support.json. */
 export function supportFiles(support: Support): readonly { readonly path: string; readonly text: string }[] {
   if (!tablePlace.test(read(page))) throw new Error(`${page} has lost the comments around its table.`);
-  const manifests = ['package.json', ...readdirSync(inRoot('packages')).map((name) => `packages/${name}/package.json`)];
+  const packages = readdirSync(inRoot('packages')).filter((name) => !name.startsWith('.'));
+  const manifests = ['package.json', ...packages.map((name) => `packages/${name}/package.json`)];
   return [
     { path: page, text: read(page).replace(tablePlace, renderTable(support)) },
     ...manifests.map((path) => ({ path, text: read(path).replace(/(?<="node": ">=)[\d.]+/, support.oldestNode) })),

@@ -22,7 +22,9 @@ const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name:
 
 /** As `kubectl apply` sends them. */
 const manifests = join(import.meta.dirname, '../../../api/manifests/crds');
-const shipped = readdirSync(manifests).map((file) => parse(readFileSync(join(manifests, file), 'utf8')));
+const shipped = readdirSync(manifests)
+  .filter((file) => file.endsWith('.yaml'))
+  .map((file) => parse(readFileSync(join(manifests, file), 'utf8')));
 
 describe('custom resource definitions', () => {
   it.each(shipped.map((definition) => [definition.metadata.name, definition]))(

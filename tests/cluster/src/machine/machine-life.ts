@@ -29,6 +29,7 @@ export interface Life {
 
 const bootMilliseconds = 400;
 const respawnMilliseconds = 100;
+const pollMilliseconds = 1000;
 const directories = ['etc', 'run', 'opt/bin', 'var/log', 'var/lib/kubelet/config', 'tmp'];
 
 export function startLife(options: LifeOptions): Life {
@@ -42,6 +43,7 @@ export function startLife(options: LifeOptions): Life {
   let hasJoined = false;
   let seenRestart = '';
   let watcher: FSWatcher | undefined;
+  let poll: NodeJS.Timeout | undefined;
   let agent: Program | undefined;
   let starting: Promise<void> | undefined;
 
@@ -113,6 +115,8 @@ export function startLife(options: LifeOptions): Life {
     if (isOver) return;
     watcher = watch(file('run'), () => alongside(onRunChange));
     watcher.on('error', onFailure);
+    // On macOS, a watch starts late and can lose events.
+    poll = setInterval(() => alongside(onRunChange), pollMilliseconds);
     starting = startAgent();
     await starting;
   };
@@ -121,6 +125,7 @@ export function startLife(options: LifeOptions): Life {
     isOver = true;
     facts = { ...facts, isUp: false };
     watcher?.close();
+    clearInterval(poll);
     agent?.kill();
     await Promise.allSettled([booted, ...underWay]);
   };

@@ -14,7 +14,9 @@ function mainApiOf(folder: string): string[] {
 
 /** The paragraph "Main API" in each package's README. */
 export function mainApis(): Generated {
-  const packages = readdirSync(join(root, 'packages')).map((folder) => ({ folder, names: mainApiOf(folder) }));
+  const packages = readdirSync(join(root, 'packages'))
+    .filter((name) => !name.startsWith('.'))
+    .map((folder) => ({ folder, names: mainApiOf(folder) }));
   const outputs = packages.map(({ folder, names }) => ({
     path: `packages/${folder}/README.md`,
     place: /^Main API:.*(?:\n.+)*/m,

@@ -16,6 +16,7 @@ export const readSource = (path: string): Source => ({ path, text: readFileSync(
 /** Every hand-written source file, in the same order on every system. */
 export const packageSources = (): Source[] =>
   readdirSync(packages)
+    .filter((name) => !name.startsWith('.'))
     .flatMap((name) => readdirSync(join(packages, name, 'src'), { recursive: true, encoding: 'utf8' }).map((file) => `${name}/src/${file}`))
     .filter((path) => path.endsWith('.ts') && !path.endsWith('.generated.ts'))
     .map((path) => path.replaceAll(sep, '/'))
