@@ -1,3 +1,5 @@
+import { isRecord } from '@gardener-inplace/api';
+import { parseJson } from '@gardener-inplace/api/helpers';
 import type { Observer } from '@gardener-inplace/simulation';
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
@@ -27,8 +29,21 @@ export async function startStage({ cluster, observer, manifests, screen, keep, u
   const ground = { server: cluster.url, kubeconfig: () => cluster.kubeconfig() };
   // CI names a folder, and keeps it if the run fails.
   const logs = process.env['GARDENER_INPLACE_LOGS'] || undefined;
-  const landscape = await startLandscape({ ground, manifests, keep, logs, imageWithoutGPUs: badImage, undo });
+  const onLogLine = showErrors(screen);
+  const landscape = await startLandscape({ ground, manifests, keep, logs, onLogLine, imageWithoutGPUs: badImage, undo });
   if (keep) screen.line(`files and logs are in ${landscape.directory}`);
   const views = createViews((resource) => cluster.store.list(resource));
   return { cluster, observer, manifests, screen, landscape, views, wait: createWaits(cluster, manifests, views, screen, landscape) };
+}
+
+/** A machine that cannot join has no Node to fail, and its agent retries for ever. So each kind of logged error is shown once. */
+function showErrors(screen: Screen): (log: string, line: string) => void {
+  const shown = new Set<unknown>();
+  return (log, line) => {
+    const entry = parseJson(line);
+    if (!isRecord(entry) || entry['level'] !== 'error' || shown.has(entry['msg'])) return;
+    shown.add(entry['msg']);
+    const parts = [entry['msg'], entry['detail']].filter((part) => typeof part === 'string');
+    screen.line(`error in ${log}: ${parts.join(': ')}`);
+  };
 }

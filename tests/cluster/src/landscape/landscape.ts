@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { marks, resources } from '@gardener-inplace/api';
 import { type ClosableKubeClient, createKubeClient, createLogger, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
 import {
@@ -49,6 +49,8 @@ interface LandscapeOptions {
   readonly keep: boolean;
   /** Gets a copy of the logs at the end. */
   readonly logs?: string | undefined;
+  /** Gets each line that a program logs, with the log's path in the directory. */
+  readonly onLogLine?: (log: string, line: string) => void;
   readonly imageWithoutGPUs?: MachineOptions['imageWithoutGPUs'];
   readonly undo: Undo;
 }
@@ -81,7 +83,7 @@ export async function startLandscape(options: LandscapeOptions): Promise<Landsca
   }
 }
 
-async function startAll({ ground, manifests, keep, logs, imageWithoutGPUs, undo }: LandscapeOptions): Promise<Landscape> {
+async function startAll({ ground, manifests, keep, logs, onLogLine, imageWithoutGPUs, undo }: LandscapeOptions): Promise<Landscape> {
   // Made at once: an interruption finds either no directory, or one that is undone.
   const directory = mkdtempSync(join(tmpdir(), 'gardener-inplace-'));
   await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
@@ -99,7 +101,7 @@ async function startAll({ ground, manifests, keep, logs, imageWithoutGPUs, undo 
   const machines = new Map<string, Machine>();
   const health = await startHealth((node) => machines.get(node)?.isHealthy() === true);
   await undo.add(() => health.stop());
-  const programs = createPrograms();
+  const programs = createPrograms((file, line) => onLogLine?.(relative(directory, file), line));
   await undo.add(() => programs.stop());
   const stopping = new AbortController();
   const kubelets = startKubelets({ client: actors, log }, stopping.signal);

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { finished } from 'node:stream/promises';
 import { ClusterProblem } from '../problem.js';
 
@@ -41,7 +42,7 @@ export interface Programs {
   start(program: string, args: readonly string[], log: string): Program;
   /** Runs a program to its end. Code null: it was killed or could not be started. */
   run(program: string, args: readonly string[]): Promise<{ readonly code: number | null; readonly output: string }>;
-  /** The first crash of a program from `start`. SIGKILL and SIGTERM are none, because they play reboots and restarts. */
+  /** The first crash of a program from `start`. SIGKILL and SIGTERM don't count: we send them to simulate reboots and restarts. */
   firstCrash(): Crash | undefined;
   /** Kills what is left and lets nothing start any more. */
   stop(): Promise<void>;
@@ -64,7 +65,8 @@ function recordOutput(child: ChildProcess): () => string {
 /** SIGKILL leaves no time to end others. The pipe to each breaks then, and what is loaded before the program ends it. */
 const untilPipeBreaks = 'data:text/javascript,process.stdin.once("close",()=>process.exit(1)).resume().unref()';
 
-export function createPrograms(): Programs {
+/** @param onLine gets each line that a program writes to its log */
+export function createPrograms(onLine?: (log: string, line: string) => void): Programs {
   const running = new Set<Program>();
   let isStopped = false;
   let firstCrash: Crash | undefined;
@@ -103,6 +105,7 @@ export function createPrograms(): Programs {
       streams.forEach((stream) => stream?.pipe(output, { end: false }));
       // A log that cannot be written must not hold up who writes it.
       output.on('error', () => streams.forEach((stream) => stream?.unpipe(output).resume()));
+      for (const input of streams) if (input && onLine) createInterface({ input }).on('line', (line) => onLine(log, line));
       const printed = recordOutput(child);
       child.once('close', (code, signal) => {
         const end = code ?? signal ?? 0;

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from '@jest/globals';
 import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
@@ -19,4 +19,18 @@ it.each([
   for (const machine of quickstart.machines()) writeFileSync(join(machine, file), 'nonsense: true\n');
   const { code, errors } = await quickstart.ended;
   expect([code, errors]).toEqual([1, expect.stringMatching(message)]);
+});
+
+it('the quickstart shows an error that an agent retries', async () => {
+  quickstart = startQuickstart();
+  await quickstart.said('15 nodes are ready');
+  for (const machine of quickstart.machines()) {
+    // The machine's systemctl fails if it cannot write this file.
+    const log = join(machine, 'run/systemctl.log');
+    rmSync(log);
+    mkdirSync(log);
+  }
+  await quickstart.said('systemctl');
+  quickstart.child.kill();
+  expect((await quickstart.ended).output).toMatch(/error in machines\/\S+\/node-agent.log: .*retr.*systemctl/);
 });
