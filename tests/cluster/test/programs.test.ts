@@ -28,6 +28,7 @@ describe('programs', () => {
     await programs.stop();
     await program.ended;
     expect(() => process.kill(program.pid ?? 0, 0)).toThrow('ESRCH');
+    expect(programs.firstCrash()).toBeUndefined();
     expect(() => programs.start(script(''), [], join(directory, 'log'))).toThrow('is being stopped');
     await expect(programs.run(script(''), [])).rejects.toThrow('is being stopped');
   });
@@ -46,12 +47,11 @@ describe('programs', () => {
 
   it.each([
     ["console.error('no'); process.exitCode = 3", { end: 3, output: 'no' }],
-    ["process.kill(process.pid, 'SIGUSR2')", { end: 'SIGUSR2', output: '' }],
-    ["process.kill(process.pid, 'SIGKILL')", undefined],
+    ["process.kill(process.pid, 'SIGKILL')", { end: 'SIGKILL', output: '' }],
     ["console.log('done')", undefined],
   ])('that run %s have the crash %j', async (code, crash) => {
     const log = join(directory, 'log');
-    await programs.start(script(code), [], log).ended;
+    await programs.start(script(code), [], log, [0]).ended;
     expect(programs.firstCrash()).toEqual(crash && { log, ...crash });
   });
 

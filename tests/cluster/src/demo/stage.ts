@@ -36,14 +36,14 @@ export async function startStage({ cluster, observer, manifests, screen, keep, u
   return { cluster, observer, manifests, screen, landscape, views, wait: createWaits(cluster, manifests, views, screen, landscape) };
 }
 
-/** A machine that cannot join has no Node to fail, and its agent retries for ever. So each kind of logged error is shown once. */
+/** A machine that cannot join has no Node to fail, and its agent retries for ever. So each logged error is shown, once. */
 function showErrors(screen: Screen): (log: string, line: string) => void {
-  const shown = new Set<unknown>();
+  const shown = new Set<string>();
   return (log, line) => {
     const entry = parseJson(line);
-    if (!isRecord(entry) || entry['level'] !== 'error' || shown.has(entry['msg'])) return;
-    shown.add(entry['msg']);
-    const parts = [entry['msg'], entry['detail']].filter((part) => typeof part === 'string');
-    screen.line(`error in ${log}: ${parts.join(': ')}`);
+    if (!isRecord(entry) || entry['level'] !== 'error') return;
+    const error = [entry['msg'], entry['detail']].filter((part) => typeof part === 'string').join(': ');
+    if (!shown.has(error)) screen.line(`error in ${log}: ${error}`);
+    shown.add(error);
   };
 }

@@ -50,7 +50,7 @@ export async function waitUntil(
   try {
     while (!holds) {
       if (await advancesWithin(slowSeconds)) continue;
-      line(`still waiting for ${what}; the logs are in ${logs}`);
+      line(`still waiting for ${what}, for up to ${hungSeconds / 60} minutes; while this runs, the logs are in ${logs}`);
       if (await advancesWithin(hungSeconds - slowSeconds)) continue;
       throw new ClusterProblem('NOT_OBSERVED', {
         where: what,

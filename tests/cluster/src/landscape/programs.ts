@@ -24,7 +24,7 @@ export interface Program {
   kill(signal?: 'SIGKILL' | 'SIGTERM'): void;
 }
 
-/** A program that ended with an error. */
+/** A program that ended although it should have run on. */
 export interface Crash {
   readonly log: string;
   /** Its exit code or signal. */
@@ -37,20 +37,19 @@ export interface Crash {
 export interface Programs {
   /**
    * Runs a program, a script for Node or an executable, with its output in a log file.
+   * @param plannedEnds the exit codes and signals after which the caller starts it again
    * @throws ClusterProblem after `stop`
    */
-  start(program: string, args: readonly string[], log: string): Program;
+  start(program: string, args: readonly string[], log: string, plannedEnds?: readonly Crash['end'][]): Program;
   /** Runs a program to its end. Code null: it was killed or could not be started. */
   run(program: string, args: readonly string[]): Promise<{ readonly code: number | null; readonly output: string }>;
-  /** The first crash of a program from `start`. SIGKILL and SIGTERM don't count: we send them to simulate reboots and restarts. */
+  /** The first crash of a program from `start`. An end that we asked for with `kill` does not count. */
   firstCrash(): Crash | undefined;
   /** Kills what is left and lets nothing start any more. */
   stop(): Promise<void>;
 }
 
 const mostOutput = 65_536;
-
-const plannedEnds = [0, 'SIGKILL', 'SIGTERM'];
 
 /** Returns a function that gives the end of the output so far. */
 function recordOutput(child: ChildProcess): () => string {
@@ -98,7 +97,7 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
   };
 
   return {
-    start: (file, args, log) => {
+    start: (file, args, log, plannedEnds = []) => {
       const { child, program } = launch(file, args);
       const output = createWriteStream(log, { flags: 'a', mode: 0o600 });
       const streams = [child.stdout, child.stderr];
@@ -109,7 +108,7 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
       const printed = recordOutput(child);
       child.once('close', (code, signal) => {
         const end = code ?? signal ?? 0;
-        if (!plannedEnds.includes(end)) firstCrash ??= { log, end, output: printed() };
+        if (!child.killed && !plannedEnds.includes(end)) firstCrash ??= { log, end, output: printed() };
       });
       const ended = program.ended.then(() => finished(output.end())).catch(() => undefined);
       return { ...program, ended };

@@ -86,7 +86,8 @@ export function startLife(options: LifeOptions): Life {
     const bootBefore = await text('run/boot-id');
     const { program, args } = await options.agent.prepare({ node, root });
     if (isOver) return;
-    const started = programs.start(program, args, file('var/log/node-agent.log'));
+    // A reboot kills the agent, and it exits by itself to be restarted.
+    const started = programs.start(program, args, file('var/log/node-agent.log'), ['SIGKILL', 0]);
     agent = started;
     alongside(() => supervise(started, bootBefore));
     await writeFile(file('run/agent.pid'), String(started.pid ?? ''));

@@ -17,7 +17,7 @@ afterEach(() => {
   expect(writes.listenerCount('write')).toBe(0);
 });
 
-const slow = 'still waiting for nodes; the logs are in /logs';
+const slow = 'still waiting for nodes, for up to 10 minutes; while this runs, the logs are in /logs';
 
 it.each<[string, (minute: number) => string, string[]]>([
   ['says nothing while there is progress', (minute) => `${minute} nodes`, ['done']],
