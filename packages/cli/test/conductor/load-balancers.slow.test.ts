@@ -10,7 +10,7 @@ it('roll says to apply the manifests again if they forbid its exclusion label, a
   shoot = await startShootCluster(['a', 'b']);
   const policy = join(dirname(shoot.kubeconfig), 'policy.yaml');
   writeFileSync(policy, 'loadBalancerDelay: 2m');
-  const effect = { type: 'error', code: 403, message: 'the conductor may change only some annotations' } as const;
+  const effect = { type: 'error', code: 403, message: 'the conductor may change only the annotations of its release' } as const;
   const stopListening = shoot.cluster.onWrite(() => {
     if (shoot.node('a').spec?.unschedulable !== true) return;
     stopListening();

@@ -90,7 +90,8 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
       // A drain cannot do without its marks: it would evict pods from a node that is still in its load balancers.
-      if (purpose === 'note' && !hasWarnedOfNote && error?.message.includes('the conductor may') === true) {
+      const isUnknownMark = error !== undefined && /the conductor may (change only the|exclude)/.test(error.message);
+      if (purpose === 'note' && isUnknownMark && !hasWarnedOfNote) {
         hasWarnedOfNote = true;
         onWarning?.(`may not mark node ${object.name} (${error.message}); apply the manifests again to let its drain go on`);
       }
