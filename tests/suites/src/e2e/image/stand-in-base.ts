@@ -8,7 +8,10 @@ const forBuild = ['/bin/sh', '/bin/ln', '/bin/mkdir', '/bin/tar', '/bin/gzip', '
 const forAgentPods = ['/bin/sleep', '/usr/bin/nsenter'];
 const trustedCertificates = '/etc/ssl/certs/ca-certificates.crt';
 
-/** Names the architecture that the base claims. An image's own metadata cannot show which base it was built on. */
+/**
+ * Names the architecture that the base claims. An image's own metadata cannot show which base it was built on.
+ * @public the release rehearsal loads it from dist, which knip cannot see
+ */
 export const architectureFile = '/etc/stand-in-architecture';
 
 /**
