@@ -1,6 +1,5 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
-// To add a gate, add its function to a list here and its code to objects/blocker-codes.ts. The code of a pool's gate also goes into
-// `selectionStops`.
+// To add a gate, see docs/maintainers/writing-code.md.
 import type { Node } from '@gardener-inplace/api';
 import { readMarks } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
@@ -14,7 +13,6 @@ import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { isByPerson, type RolloutNode, type Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
-import type { Observation } from '../observe/observe.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
@@ -22,20 +20,7 @@ import { firstOf, type Gate, type GateFacts } from './gate.js';
 import { failureBudgetSpent, noFreeSlot } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
-import {
-  canariesUnproven,
-  canaryAway,
-  illNodes,
-  outsideWindow,
-  pauseBetweenWaves,
-  podsNotReady,
-  tooManyFailures,
-  trialRunning,
-  trialsSpent,
-  waveUpdating,
-} from './policy.js';
 import { stagingFailure } from './staging.js';
-import { standingVerdict } from './version-verdict.js';
 
 interface NodeGateFacts extends GateFacts {
   readonly policy: PoolPolicy;
@@ -86,20 +71,7 @@ const slotGates: readonly PoolGate[] = [
   unlessByPerson(noFreeSlot),
 ];
 
-/** 2. The rollout policy, which a person's selection skips. What needs a person comes first. */
-const policyGates: readonly ((seen: Observation) => BlockerOfPolicy | undefined)[] = [
-  tooManyFailures,
-  canaryAway,
-  standingVerdict,
-  canariesUnproven,
-  trialsSpent,
-  trialRunning,
-  waveUpdating,
-  podsNotReady,
-  illNodes,
-  pauseBetweenWaves,
-  ({ context, progress }) => outsideWindow(context, progress),
-];
+// 2. The rollout policy, and the health of the updated nodes: table.ts.
 
 /** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
 export const requestGate = (node: Node, { setAside, now }: Pick<StartContext, 'setAside' | 'now'>): BlockerOfPolicy | undefined =>
@@ -157,8 +129,6 @@ export function podMarkGate(context: StartContext, node: Node, podHoldSince: str
 }
 
 export const poolBlocker: PoolGate = (rollout, candidates) => firstOf([...poolGates, ...slotGates], rollout, candidates);
-
-export const policyBlocker = (seen: Observation) => firstOf(policyGates, seen);
 
 /** Lists 3 and 4 for a waiting node. */
 export const obstacleOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>

@@ -4,7 +4,8 @@ import { automatic, isByPerson } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { none, type Queue, type Stage, stages, stagesByPerson } from './stages.js';
+import { none, type Queue } from './queue.js';
+import { type Stage, stages, stagesByPerson } from './stages.js';
 
 /**
  * @param halt why no node that we select may start
@@ -12,15 +13,12 @@ import { none, type Queue, type Stage, stages, stagesByPerson } from './stages.j
  */
 export function nextNodes(given: StartContext, seen: Observation, halt: BlockerOfPolicy | undefined, free: number): Queue {
   const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
-  const ours = run(stages, { nodes: automatic(waiting), halt, free }, seen, given);
+  const ours = run(stages, { nodes: automatic(waiting), halt, free, ahead: [] }, seen, given);
   if (given.freeForPeople === undefined) return ours;
   // A node with a verdict keeps its slot here too.
   const judged = countOf([...seen.verdicts.keys()], (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''));
-  const tracks = new Map([...seen.tracks, ...ours.picked.map((track) => [track.name, track] as const)]);
-  const context = { ...seen.context, freeSlots: given.freeForPeople - judged };
-  const queue = { nodes: waiting.filter(isByPerson), halt: undefined, free: context.freeSlots };
-  const away = new Map([...(given.away ?? none), ...ours.picked.map(({ name }) => [name, given.nodeNamed(name)?.node] as const)]);
-  const theirs = run(stagesByPerson, queue, { ...seen, context, tracks }, { ...given, away });
+  const queue = { nodes: waiting.filter(isByPerson), halt: undefined, free: given.freeForPeople - judged, ahead: ours.picked };
+  const theirs = run(stagesByPerson, queue, seen, given);
   return {
     ...ours,
     again: [...ours.again, ...theirs.again],
@@ -32,12 +30,13 @@ export function nextNodes(given: StartContext, seen: Observation, halt: BlockerO
 
 function run(
   list: readonly Stage[],
-  { nodes, halt, free }: Pick<Queue, 'nodes' | 'halt' | 'free'>,
+  { nodes, halt, free, ahead }: Pick<Queue, 'nodes' | 'halt' | 'free' | 'ahead'>,
   seen: Observation,
   given: StartContext,
 ) {
   const queue: Queue = {
     isByPerson: list === stagesByPerson,
+    ahead,
     nodes,
     skipped: none,
     free,

@@ -1,6 +1,7 @@
+// The gates of the rollout policy. table.ts says where each one holds.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { advice, because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
-import { listed, nameOf, podName } from '../../objects/helpers.js';
+import { listed, nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
@@ -10,43 +11,16 @@ import { type Observation, rememberedNodes } from '../observe/observe.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../observe/soak.js';
 import { verdictBlocker } from '../observe/tracks.js';
 import { mostTrials, objections, trialBlocker } from '../observe/trial.js';
-import { belongsToNode, type Finding } from '../observe/witnesses.js';
+import { belongsToNode } from '../observe/witnesses.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
+import { runningTrial } from '../record/trial.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { checkBlocker, firstUnpassed } from './calls/checks.js';
 import { failureLimit } from './limit.js';
-import { calmingWorkload, standingVerdict } from './version-verdict.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */
 const unseenWait = 60 * minute;
-/** How long the scheduler gets for a pod that may have been waiting for the last node. */
-const schedulingWait = minute;
-
-/** Why a rollout without a node left to start is not over. Its last wave has to pass what a further wave would wait for. */
-export function proofBlocker(seen: Observation): BlockerOfPolicy | undefined {
-  const { findings, verdicts, witnesses } = seen;
-  const isAwaited = ({ node, pod, stage }: Finding): boolean =>
-    !verdicts.has(node.name) && (stage !== 'starting' || (pod !== undefined && witnesses.isMissed(pod)));
-  const found = findings.find(isAwaited);
-  const byPods = () => (found === undefined ? (calmingWorkload(seen) ?? unplacedPod(seen)) : illnessBlocker(found));
-  return canaryAway(seen) ?? standingVerdict(seen) ?? canariesUnproven(seen) ?? podsNotReady(seen) ?? byPods();
-}
-
-function unplacedPod({ context, progress: { unplacedSince = '' }, unplaced }: Observation): BlockerOfPolicy | undefined {
-  const end = Date.parse(unplacedSince) + schedulingWait;
-  if (unplaced === undefined || context.time >= end) return undefined;
-  const until = timestamp(end);
-  return blocked('PODS_NOT_READY', `pod ${podName(unplaced)} has no node yet`, { help: `the rollout waits until ${until} at most`, until });
-}
-
-/** A node that takes a fix skips this gate and `standingVerdict`. Of the policy's gates, only these two hold for a person's selection. */
-export function illNodes(seen: Observation): BlockerOfPolicy | undefined {
-  const found = seen.findings.find(({ stage }) => stage !== 'starting');
-  if (found === undefined) return calmingWorkload(seen);
-  const verdict = seen.verdicts.get(found.node.name);
-  return verdict === undefined || found.pod !== undefined ? illnessBlocker(found) : verdictBlocker(found.node.name, verdict);
-}
 
 export function trialsSpent({ progress: { failedTrials = 0, canaries } }: Observation): BlockerOfPolicy | undefined {
   const [node] = canaries;
@@ -55,16 +29,10 @@ export function trialsSpent({ progress: { failedTrials = 0, canaries } }: Observ
   return blocked('CANARY_UNHEALTHY', `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`, wayOut);
 }
 
-/** Why failures let no further node start, however long the pool waits. */
-export function stoppedByFailures(seen: Observation): BlockerOfPolicy | undefined {
-  const canary = canaryAway(seen);
-  return tooManyFailures(seen) ?? (canary?.code === 'CANARY_FAILED' ? canary : undefined);
+export function trialRunning(seen: Observation): BlockerOfPolicy | undefined {
+  const trial = runningTrial(seen.progress);
+  return trial && (trialBlocker(trial, objections(seen.progress, seen)) as Blocker as BlockerOfPolicy);
 }
-
-export const trialRunning = (seen: Observation): BlockerOfPolicy | undefined =>
-  seen.progress.trial === undefined || seen.progress.trial.outcome !== undefined
-    ? undefined
-    : (trialBlocker(seen.progress.trial, objections(seen.progress, seen)) as Blocker as BlockerOfPolicy);
 
 /** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
@@ -89,6 +57,8 @@ export function estimateOf(context: Calendar, { durations, netDurations = durati
 export const outsideWindow = (context: Calendar, progress: RolloutProgress): BlockerOfPolicy | undefined =>
   windowBlocker(context, estimateOf(context, progress));
 
+export const windowClosed = ({ context, progress }: Observation): BlockerOfPolicy | undefined => outsideWindow(context, progress);
+
 export function tooManyFailures({ context: { nodes: all, policy }, verdicts }: Observation): BlockerOfPolicy | undefined {
   const nodes = automatic(all);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
@@ -101,14 +71,21 @@ export function tooManyFailures({ context: { nodes: all, policy }, verdicts }: O
   return because('TOO_MANY_FAILURES', `${cause}: ${verdict.cause}`, verdict);
 }
 
-/** A canary that has failed, or keeps its slot because it is worse or lost. */
-export function canaryAway({ context: { rules, nodeNamed }, progress: { canaries }, verdicts }: Observation): BlockerOfPolicy | undefined {
-  const failed = canaries.find((name) => nodeNamed(name)?.state === 'failed');
-  const judged = failed ?? canaries.find((name) => verdicts.has(name));
-  if (rules.canary === 0 || judged === undefined) return undefined;
-  const verdict = verdicts.get(judged);
-  const found = verdict === undefined ? blocked('FAILED', `${judged} failed`, retryAdvice(judged)) : verdictBlocker(judged, verdict);
-  return because(failed === undefined ? 'CANARY_UNHEALTHY' : 'CANARY_FAILED', `canary ${found.cause}`, found);
+/** A canary whose update has failed, or that has been worse or lost for too long. */
+export function canaryFailed({ context, progress: { canaries }, verdicts }: Observation): BlockerOfPolicy | undefined {
+  const name = canaries.find((each) => context.nodeNamed(each)?.state === 'failed');
+  if (context.rules.canary === 0 || name === undefined) return undefined;
+  const verdict = verdicts.get(name);
+  const found = verdict === undefined ? blocked('FAILED', `${name} failed`, retryAdvice(name)) : verdictBlocker(name, verdict);
+  return because('CANARY_FAILED', `canary ${found.cause}`, found);
+}
+
+/** A canary that keeps its slot because it is worse or lost. */
+export function canaryAway({ context, progress: { canaries }, verdicts }: Observation): BlockerOfPolicy | undefined {
+  const name = canaries.find((each) => verdicts.has(each));
+  if (context.rules.canary === 0 || name === undefined) return undefined;
+  const found = verdictBlocker(name, verdicts.get(name)!);
+  return because('CANARY_UNHEALTHY', `canary ${found.cause}`, found);
 }
 
 export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined {

@@ -7,56 +7,21 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observe/observe.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import { dueRetrial, dueTrial } from '../observe/trial.js';
-import type { RolloutProgress, Track } from '../record/progress.js';
+import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { isAnnounced } from './calls/hooks.js';
-import { closeForJobs, type Turns, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
-import { controlPlaneGate, goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
-import { podMarkGate, policyBlocker, requestGate, zoneGate } from './gates.js';
+import { closeForJobs, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
+import { goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
+import { podMarkGate, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
-import { currentZone, inTurn, isLeftBehind, workersFirst } from './order.js';
+import { currentZone, isLeftBehind, workersFirst } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { illNodes, missingCanaries, outsideWindow, roomOfPolicy, stoppedByFailures, tooManyFailures } from './policy.js';
+import { missingCanaries, roomOfPolicy } from './policy.js';
+import { awayIn, eligible, inOrderOf, type NodeGate, none, type Queue, quorumOf, sift, tracksIn } from './queue.js';
 import { canaryPlaces, stageFirst } from './staging.js';
-import { standingVerdict, takesFix } from './version-verdict.js';
+import { blockerFor, showsHarm } from './table.js';
+import { takesFix } from './version-verdict.js';
 import { missesWindow, windowTurns } from './window.js';
-
-/** The waiting nodes on their way through the stages. Each stage returns what it changes. */
-export interface Queue {
-  readonly isByPerson: boolean;
-  /** The nodes that have passed so far. */
-  readonly nodes: readonly RolloutNode[];
-  readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  /** Free slots under the limit, and how many of them may be used now. */
-  readonly free: number;
-  readonly room: number;
-  /** Why no node of the pool may start. */
-  readonly halt: BlockerOfPolicy | undefined;
-  /** If there are some, no other node is picked. */
-  readonly repairs: readonly RolloutNode[];
-  /** The next node is only drained, so it has nothing to stage. */
-  readonly isRetrial?: boolean;
-  /** How many more nodes may stage an operating system before the soak has ended. */
-  readonly places: number;
-  readonly turns: Turns;
-  /** The nodes that wait for a later window, and those that go first when one opens. */
-  readonly late: ReadonlyMap<string, BlockerOfPolicy>;
-  readonly first: ReadonlySet<Node>;
-  /** The nodes whose drain would try the canary. */
-  readonly loaded?: ReadonlySet<Node>;
-  /** Lost nodes that start again. If there are some, none is picked. */
-  readonly again: readonly string[];
-  readonly picked: readonly Track[];
-  /** The picked nodes that stage first, and the nodes whose agents are to be asked. */
-  readonly staging: ReadonlyMap<string, BlockerOfPolicy>;
-  readonly toStage: readonly string[];
-  /** Why none is picked although the pool has room. */
-  readonly blocker: BlockerOfPolicy | undefined;
-  readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
-  /** What to remember of the windows, given how many of the picked nodes do start. */
-  readonly lateSince: (started: number) => string | undefined;
-}
 
 /** @param given the pool as the driver sees it, without verdicts */
 export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Partial<Queue>;
@@ -81,35 +46,7 @@ export const stages: readonly Stage[] = [
 ];
 
 /** A person has chosen the node and its time. */
-export const stagesByPerson: readonly Stage[] = [requests, neighbours, illnesses, restarts, pick, staging, controlPlanePeers];
-
-export const none = new Map<never, never>();
-
-type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
-
-/** Takes the nodes that a gate refuses out of the queue. */
-function sift({ nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>, gate: NodeGate): Pick<Queue, 'nodes' | 'skipped'> {
-  const refused = new Map<string, BlockerOfPolicy>();
-  const passed = nodes.filter(({ name, node }) => {
-    const blocker = gate(node);
-    return blocker === undefined || !refused.set(name, blocker);
-  });
-  return { nodes: passed, skipped: refused.size === 0 ? skipped : new Map([...skipped, ...refused]) };
-}
-
-const eligible = ({ nodes, repairs: first }: Queue): readonly RolloutNode[] =>
-  first.length === 0 ? nodes : nodes.filter((each) => first.includes(each));
-
-const quorumOf = ({ turns: closed }: Queue, { tracks }: Observation, given: StartContext): NodeGate =>
-  controlPlaneGate(given, tracks.values(), [...closed.keys()]);
-
-/** Of the nodes that people have selected, only one that the hooks know of goes ahead. */
-const inOrderOf =
-  (queue: Queue, seen: Observation) =>
-  (nodes: readonly Node[]): readonly Node[] => {
-    const rankOf = (node: Node): number => (isAnnounced(seen.context, nameOf(node)) ? 0 : 1);
-    return queue.isByPerson ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b)) : inTurn(seen, nodes, queue);
-  };
+export const stagesByPerson: readonly Stage[] = [requests, neighbours, chosen, restarts, pick, staging, controlPlanePeers];
 
 function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
@@ -122,12 +59,9 @@ function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
   return sift(queue, (node) => (needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined));
 }
 
-const awayIn = ({ verdicts }: Observation, { away = none, nodeNamed }: StartContext) =>
-  new Map<string, Node | undefined>([...away, ...[...verdicts.keys()].map((name) => [name, nodeNamed(name)?.node] as const)]);
-
 /** The caller's gates have been asked about the nodes that are away by their marks. */
 function neighbours(queue: Queue, seen: Observation, given: StartContext) {
-  const away = awayIn(seen, given);
+  const away = awayIn(queue, seen, given);
   const asked = { ...given, gates: away.size > (given.away?.size ?? 0) || queue.isByPerson ? given.gates : [] };
   if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)) return {};
   return sift(queue, (node) => neighbourBlocker(asked, node, away) as BlockerOfPolicy | undefined);
@@ -141,34 +75,27 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation) {
   const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean => !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const isUnwell = healthBlocker(seen) !== undefined;
+  const isUnwell = showsHarm(seen);
   const needsFix = (each: RolloutNode): boolean => (isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node));
   const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each)));
-  const others = { ...seen, recovery: undefined, findings: ofCanaries(seen), standing: [], failedWorkloads: [] };
-  if (found.length === 0 || policyBlocker(others) !== undefined) return { room };
+  if (found.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
   return { repairs: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
 }
-
-const healthBlocker = (seen: Observation): BlockerOfPolicy | undefined => standingVerdict(seen) ?? illNodes(seen);
 
 /** Without an ill node, one canary takes the fix. */
 const roomForFix = ({ standing, ill }: Observation): number => (standing.length > 0 && ill === undefined ? 1 : Infinity);
 
-const ofCanaries = ({ findings, progress }: Observation) =>
-  findings.filter(({ node }) => node.state === 'done' && progress.canaries.includes(node.name));
-
-function illnesses(queue: Queue, seen: Observation) {
-  const blocker = healthBlocker(seen);
-  if (blocker === undefined) return {};
-  const gate: NodeGate = (node) => (takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? undefined : blocker);
+function chosen(queue: Queue, seen: Observation) {
+  const forFix = blockerFor('chosenFix', seen);
+  const forOthers = blockerFor('chosen', seen);
+  const gate: NodeGate = (node) => (takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers);
   return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen)) };
 }
 
 /** A node is drained alone to try a workload. It is not updated, so it waits neither for a verdict nor for a soak. */
 function retrial({ nodes, free, room }: Queue, seen: Observation) {
   const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;
-  if (isTrial === undefined || stoppedByFailures(seen) !== undefined) return {};
-  if (policyBlocker({ ...seen, standing: [], progress: { ...seen.progress, canaries: [] } }) !== undefined) return {};
+  if (isTrial === undefined || blockerFor('retrial', seen) !== undefined) return {};
   const found = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
   return found.length === 0 ? {} : { repairs: found, room: 1, isRetrial: true };
 }
@@ -231,10 +158,10 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
   const nodes = [...verdicts.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter((each) => each.state === 'waiting' && isByPerson(each) === queue.isByPerson && !given.isBlocked?.(each.node))
-    .filter((each) => healthBlocker(seen) === undefined || takesFix(seen, each))
+    .filter((each) => blockerFor(takesFix(seen, each) ? 'fixAgain' : 'again', seen) === undefined)
     .filter((each) => holdBlocker(each.node, given.now) === undefined && !missesWindow(given, progress, each) && !quorum(each.node))
     .map(({ node }) => node);
-  if (nodes.length === 0 || (tooManyFailures(seen) ?? outsideWindow(given, progress)) !== undefined) return {};
+  if (nodes.length === 0) return {};
   return { again: [...(given.admit?.(nodes) ?? nodes)].map(nameOf) };
 }
 
@@ -247,9 +174,9 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
   const due = eligible(queue).filter(isDue);
   const ordered = inOrderOf(queue, seen)(due.map(({ node }) => node));
   const ranked = context.controlPlane === undefined ? ordered : oneControlPlaneNode(ordered, (node) => node, context.admit);
-  const hasRoom = createRoomCheck(tracks.values());
+  const hasRoom = createRoomCheck(tracksIn(queue, seen));
   const picked: Track[] = [];
-  const away = awayIn(seen, given);
+  const away = awayIn(queue, seen, given);
   const mayGo = (node: Node): boolean => picked.length === 0 || neighbourBlocker(given, node, away) === undefined;
   for (const node of context.admit?.(ranked, mayGo) ?? ranked) {
     if (context.admit === undefined && !mayGo(node)) continue;
@@ -268,6 +195,7 @@ function staging(queue: Queue, seen: Observation) {
     candidates: queue.again.length > 0 ? [] : eligible(queue),
     inOrder: inOrderOf(queue, seen),
     places: queue.places,
+    freeSlots: queue.isByPerson ? queue.free : seen.context.freeSlots,
     blocker: queue.halt,
   });
   const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);

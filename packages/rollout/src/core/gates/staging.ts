@@ -49,7 +49,7 @@ function stagingWait(node: Node, { policy, now, checksum }: StagingFacts): Block
   return blocked('STAGING', `${nameOf(node)} stages its update first`, { until: isoTime(asked + answerMilliseconds) });
 }
 
-const limitOf = ({ freeSlots, nodes }: StartContext): number => freeSlots + countOf(nodes, ({ state }) => state === 'updating');
+const limitOf = ({ nodes }: StartContext, freeSlots: number): number => freeSlots + countOf(nodes, ({ state }) => state === 'updating');
 
 export const isAsked = (node: Node): boolean => askedAt(stagingOf(node)) !== undefined;
 
@@ -85,7 +85,7 @@ export function canaryPlaces(context: StartContext, waiting: readonly RolloutNod
           help: 'to choose another canary, hold that node',
         });
   // The order changes while hosts are still answering, and each new first in line would be asked before any has failed.
-  const room = Math.max(mostFailures, 2 * limitOf(context)) - unproven.length;
+  const room = Math.max(mostFailures, 2 * limitOf(context, context.freeSlots)) - unproven.length;
   return { left: Math.min(left, room), gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker) };
 }
 
@@ -97,12 +97,14 @@ interface Turn {
   readonly inOrder: (nodes: readonly Node[]) => readonly Node[];
   /** `left` of `canaryPlaces`. */
   readonly places: number;
+  /** Under the limit that applies to these nodes. If negative, the pool starts none. */
+  readonly freeSlots: number;
   readonly blocker: BlockerOfPolicy | undefined;
 }
 
 /** Splits the picked nodes into those that start and those that stage first, and says which agents to ask. */
 export function stageFirst(context: StartContext, turn: Turn) {
-  const { picked, places, blocker } = turn;
+  const { picked, places, freeSlots, blocker } = turn;
   const [ready, ask]: [Track[], Node[]] = [[], []];
   const waits = new Map<string, BlockerOfPolicy>();
   if (context.staging === undefined) return { picked, waits, ask };
@@ -116,7 +118,7 @@ export function stageFirst(context: StartContext, turn: Turn) {
     else waits.set(track.name, wait);
     if (wait !== undefined && !isAsked(node)) ask.push(node);
   }
-  if (left > 0 && context.freeSlots >= 0 && (blocker === undefined || hasTrait(blocker, 'harmless')))
+  if (left > 0 && freeSlots >= 0 && (blocker === undefined || hasTrait(blocker, 'harmless')))
     ask.push(...nextToStage(context, turn).slice(0, left));
   return { picked: ready, waits, ask };
 }
@@ -125,7 +127,7 @@ export function stageFirst(context: StartContext, turn: Turn) {
  * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. As many stage at a time as the limit lets
  * update. Images need no request: each agent fetches them after its own delay.
  */
-function nextToStage(context: StartContext, { picked, candidates, inOrder }: Turn): readonly Node[] {
+function nextToStage(context: StartContext, { picked, candidates, inOrder, freeSlots }: Turn): readonly Node[] {
   const names = new Set(picked.map(({ name }) => name));
   const open = candidates.flatMap(({ node }) => {
     const { os, state } = stagingOf(node).report ?? {};
@@ -133,5 +135,5 @@ function nextToStage(context: StartContext, { picked, candidates, inOrder }: Tur
   });
   const unasked = open.filter((node) => !isExposed(node) && !names.has(nameOf(node)));
   if (unasked.length === 0) return [];
-  return inOrder(unasked).slice(0, Math.max(0, limitOf(context) - (open.length - unasked.length)));
+  return inOrder(unasked).slice(0, Math.max(0, limitOf(context, freeSlots) - (open.length - unasked.length)));
 }

@@ -2,21 +2,22 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { indexPods } from '../../drain/disruptions.js';
 import { timestamp } from '../../objects/time.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { illnessBlocker, isRecent } from '../observe/illness.js';
+import { isOfLastDay } from '../observe/illness.js';
 import { memoryOf, type Observation, observe } from '../observe/observe.js';
 import { dueTrial } from '../observe/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
 import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
+import { runningTrial } from '../record/trial.js';
 import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
 import { drainOrdersOf } from './drain-orders.js';
 import { decideCalls } from './calls/calls.js';
 import { closingTimes } from './closing.js';
-import { policyBlocker } from './gates.js';
 import { nextNodes } from './next-nodes.js';
-import { firstVerdict, missingCanaries, pauseBetweenWaves, proofBlocker, trialRunning } from './policy.js';
-import { alarmOf, standingVerdict, verdictTimes } from './version-verdict.js';
+import { firstVerdict, missingCanaries, pauseBetweenWaves } from './policy.js';
+import { blockerFor } from './table.js';
+import { alarmOf, verdictTimes } from './version-verdict.js';
 import { graceOn, windowWarnings } from './window.js';
 
 export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
@@ -48,12 +49,11 @@ const nothing: Starts = {
 
 const firstTime = (times: readonly number[]): string | undefined => (times.length === 0 ? undefined : timestamp(Math.min(...times)));
 
-/** A standing pool keeps judging the nodes of its last rounds. Pods come and go, so only what has failed makes it incomplete. */
+/** A standing pool keeps judging the nodes of its last rounds. */
 function betweenRollouts(seen: Observation): Starts {
   const { alarm, calls, failedWorkloads } = alarmOf(seen);
-  const illness = seen.findings.find(({ stage }) => stage === 'failed');
-  const blocker = standingVerdict(seen) ?? (illness && illnessBlocker(illness));
-  const memory = lastingMemory({ ...seen, progress: { ...seen.progress, failedWorkloads } });
+  const blocker = blockerFor('rest', seen);
+  const memory = lastingMemory(seen, failedWorkloads);
   return { ...nothing, blocker, alarm, calls, memory, requeueAt: firstTime(verdictTimes(seen)) };
 }
 
@@ -68,14 +68,14 @@ export function decideStarts(given: StartContext): Starts {
   const reliesOn = judgedNodes(given, seen);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
   const free = given.freeSlots - slotsOfVerdicts(given, seen);
-  const byPolicy = (waiting.length > 0 ? policyBlocker(seen) : undefined) ?? lastWaveBlocker(seen);
+  const byPolicy = (waiting.length > 0 ? blockerFor('next', seen) : undefined) ?? lastWaveBlocker(seen);
   const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstVerdict(seen) : undefined);
 
   const next = nextNodes(given, seen, blocker, free);
   const { again, picked, skipped } = next;
   const { start, calls, stored, unfinished, blocker: byCheck } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
-    return { ...nothing, reliesOn, memory: lastingMemory(seen) };
+    return { ...nothing, reliesOn, memory: lastingMemory(seen, observed.failedWorkloads) };
 
   const { alarm, calls: notifications, failedWorkloads } = alarmOf(seen);
   const started = picked.filter(({ name }) => start.includes(name));
@@ -90,8 +90,7 @@ export function decideStarts(given: StartContext): Starts {
   const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const requeueAt = changes[0];
   const isTrial = dueTrial(context, progress, seen);
-  const isTrialDue =
-    isTrial !== undefined && (trialRunning({ ...seen, progress }) !== undefined || waiting.some(({ name }) => isTrial(name)));
+  const isTrialDue = isTrial !== undefined && (runningTrial(progress) !== undefined || waiting.some(({ name }) => isTrial(name)));
   const soaking = hasSoaked(progress, context.rules) && !isTrialDue ? [] : progress.canaries;
   return {
     start,
@@ -110,8 +109,7 @@ export function decideStarts(given: StartContext): Starts {
       ...windowWarnings(context, observed),
       ...(observed.trial?.outcome === 'idle' && !observed.trial.givesBack ? [idleCanary(observed)] : []),
     ],
-    memory:
-      given.isStanding && given.progress === undefined ? lastingMemory({ ...seen, progress: { ...observed, failedWorkloads } }) : undefined,
+    memory: given.isStanding && given.progress === undefined ? lastingMemory(seen, failedWorkloads) : undefined,
     drains: drainOrdersOf(seen),
   };
 }
@@ -125,19 +123,18 @@ const idleCanary = ({ trial, canaries }: RolloutProgress) =>
   }) as unknown as WindowWarning;
 
 /** A pool without nodes may only have a mistake in its selector. */
-function lastingMemory(seen: Observation): PoolMemory | undefined {
+function lastingMemory(seen: Observation, failedWorkloads: PoolMemory['failedWorkloads']): PoolMemory | undefined {
   const { members = [] } = seen.context;
-  const memory = memoryOf(seen.context, seen.progress);
-  const isOpen = members.length === 0 || members.some((each) => isRecent({ ...seen.context, progress: undefined }, each));
+  const memory = { ...memoryOf(seen.context, seen.progress), failedWorkloads };
+  const isOpen = members.length === 0 || members.some((each) => isOfLastDay(seen.context, seen.context.memory, each));
   const isKept = isOpen || seen.standing.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
   return isKept && Object.values(memory).some(Boolean) ? memory : undefined;
 }
 
 /** The updated nodes whose health is looked at. */
 function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext, { updated }: Observation): readonly string[] {
-  const { tracked = [], running, canaries, lastWave, hooks = [], trial, failedWorkloads = [] } = progress;
-  const isTrying =
-    (trial !== undefined && trial.outcome === undefined) || failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
+  const { tracked = [], running, canaries, lastWave, hooks = [], failedWorkloads = [] } = progress;
+  const isTrying = runningTrial(progress) !== undefined || failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
   const tried = isTrying ? updated.slice(0, 10) : [];
   const names = [
     ...[...tracked, ...running, ...tried].map(({ name }) => name),
@@ -155,11 +152,11 @@ function withControlPlane({ controlPlane, nodeNamed }: StartContext, judged: rea
   return names.some(mayStart) ? [...new Set([...judged, ...names])] : judged;
 }
 
-/** While updates run there is nothing to prove yet. */
+/** The last wave has to pass what a further wave would wait for. While updates run there is nothing to prove yet. */
 function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
   const { nodes, setAside } = seen.context;
   const isOver = (each: RolloutNode): boolean => isDone(each) || seen.verdicts.has(each.name) || isLeftOut(setAside, each.name);
-  return nodes.every(isOver) ? proofBlocker(seen) : undefined;
+  return nodes.every(isOver) ? blockerFor('end', seen) : undefined;
 }
 
 /** Slots that verdicts keep, apart from those that the caller has counted. */

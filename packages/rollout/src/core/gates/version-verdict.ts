@@ -21,10 +21,12 @@ const mostNames = 5;
 // The exported types list only the codes that they began with.
 const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
-/** The gate. A workload whose pods still fail says the most. */
-export function standingVerdict(seen: Observation): BlockerOfPolicy | undefined {
-  const { standing, findings } = seen;
-  const workload = standing.find((each) => findings.some(({ pod }) => isPodOf(each, pod))) ?? standing[0];
+/** The gate. */
+export const standingVerdict = (seen: Observation): BlockerOfPolicy | undefined => clearestBlocker(seen, seen.standing);
+
+/** A workload whose pods still fail says the most. */
+function clearestBlocker(seen: Observation, workloads: readonly FailedWorkload[]): BlockerOfPolicy | undefined {
+  const workload = workloads.find((each) => seen.findings.some(({ pod }) => isPodOf(each, pod))) ?? workloads[0];
   return workload && verdictBlockerOf(seen, workload);
 }
 
@@ -111,7 +113,7 @@ export function alarmOf(seen: Observation) {
   const overdue = standing.filter((each) => context.time >= dueAt(each) && !(Date.parse(each.wellSince ?? '') <= dueAt(each)));
   const [first] = overdue;
   if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
-  const alarm = standingVerdict({ ...seen, standing: overdue })!;
+  const alarm = clearestBlocker(seen, overdue)!;
   const node = alarm.action?.node ?? '';
   const told = new Set(overdue.flatMap(({ notified = [] }) => notified));
   const unsent = actionsAt(context.policy.hooks, 'after').filter(({ name, notification }) => notification === true && !told.has(name));

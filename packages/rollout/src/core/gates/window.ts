@@ -16,7 +16,7 @@ import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { estimateOf } from './policy.js';
 
-// The pool's gate (`outsideWindow`) allows for the time that any node takes. This one adds the grace periods of each node's pods.
+// The pool's gate (`windowClosed`) allows for the time that any node takes. This one adds the grace periods of each node's pods.
 
 type Context = Pick<StartContext, 'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn' | 'isBlocked'>;
 type Subject = Pick<RolloutNode, 'node' | 'settings'>;

@@ -8,7 +8,7 @@ import { isReady, lazy, own } from '../../objects/helpers.js';
 import { day, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import type { RolloutProgress, Track } from '../record/progress.js';
+import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { exposedIn } from './exposed.js';
@@ -33,12 +33,17 @@ const maximumIll = 100;
 
 const takesFix = { stage: 'slow', cause: 'the update that may end its illness has not finished' } as const;
 
-/** Whether the node was updated in the running rollout or in the last 24 hours. While a verdict stands, no update grows old. */
-export function isRecent(context: StartContext, { isOfThisRollout, marks: found }: RolloutNode): boolean {
-  const { progress, memory, isNewRollout, time } = context;
-  if (isOfThisRollout === true && progress !== undefined && isNewRollout !== true) return true;
-  const [oldest] = standingOf(context, (progress ?? memory)?.failedWorkloads);
-  return (oldest === undefined ? time : Date.parse(oldest.seenAt)) - (successTime(found) ?? 0) < day;
+/** Whether the node was updated in the running rollout or in the last 24 hours. */
+export function isRecent(context: StartContext, each: RolloutNode): boolean {
+  const { progress, memory, isNewRollout } = context;
+  const isRolling = progress !== undefined && isNewRollout !== true;
+  return (isRolling && each.isOfThisRollout === true) || isOfLastDay(context, progress ?? memory, each);
+}
+
+/** Whether the node was updated in the last 24 hours. While a verdict stands, no update grows old. */
+export function isOfLastDay(context: StartContext, memory: PoolMemory | undefined, { marks: found }: RolloutNode): boolean {
+  const [oldest] = standingOf(context, memory?.failedWorkloads);
+  return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - (successTime(found) ?? 0) < day;
 }
 
 /** Returns a function that says whether a node is without the update. In a standing pool, that includes hosts that have not asked yet. */

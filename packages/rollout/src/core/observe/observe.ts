@@ -18,8 +18,13 @@ import { observeTrials } from './trial.js';
 import { type Witnesses, witnessesOf } from './witnesses.js';
 import { type RecoveryProblem, recoveryProblem } from './workloads.js';
 
-/** What the objects prove about a rollout. */
-export interface Observation extends Tracking, Health {
+/** A spread drops protected members, so `{ ...seen, findings: [] }` does not compile as an `Observation`. */
+class Unedited {
+  declare protected readonly isUnedited: true;
+}
+
+/** What the objects prove about a rollout. Only `observe` makes one. To skip a gate, clear its cell in gates/table.ts. */
+export interface Observation extends Unedited, Tracking, Health {
   /** With every node that has a verdict as `updating` or `failed`, even if it no longer exists. */
   readonly context: StartContext;
   readonly progress: RolloutProgress;
@@ -69,15 +74,13 @@ export function observe(given: StartContext): Observation {
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
   const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
   const unplaced = unplacedPod(context, tracking.witnesses);
-  return {
-    ...tracking,
-    ...health,
+  return Object.assign(new Unedited(), tracking, health, {
     tracks,
     context,
     recovery,
     unplaced,
     progress: { ...progress, unseenSince, unplacedSince: unplaced && (base.unplacedSince ?? now), ...packTracks([...tracks.values()]) },
-  };
+  });
 }
 
 function unplacedPod({ progress, nodes, pods = [] }: StartContext, witnesses: Witnesses): Pod | undefined {

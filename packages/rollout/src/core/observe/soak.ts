@@ -5,6 +5,7 @@ import { minute, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
 import { automatic, type RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
+import { runningTrial } from '../record/trial.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { type Health, illnessBlocker } from './illness.js';
@@ -46,8 +47,7 @@ export function observeCanaries(context: StartContext, progress: RolloutProgress
       failedTrials: undefined,
       canaries: kept,
     };
-    const trial = progress.trial?.outcome === undefined ? progress.trial : undefined;
-    return observeCanaries(context, { ...progress, ...withoutProof, trial }, tracking);
+    return observeCanaries(context, { ...progress, ...withoutProof, trial: runningTrial(progress) }, tracking);
   }
   if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);

@@ -1,0 +1,66 @@
+// The gates that read what was found on updated nodes. They differ in how much has to be wrong. table.ts says where each one holds.
+import { blocked } from '../../objects/blocker.js';
+import { podName } from '../../objects/helpers.js';
+import { minute, timestamp } from '../../objects/time.js';
+import { isFailing } from '../observe/failed-workloads.js';
+import { illnessBlocker } from '../observe/illness.js';
+import type { Observation } from '../observe/observe.js';
+import { verdictBlocker } from '../observe/tracks.js';
+import { objections } from '../observe/trial.js';
+import type { Finding } from '../observe/witnesses.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+
+/** How long the scheduler gets for a pod that may have been waiting for the last node. */
+const schedulingWait = minute;
+
+/** Pods start all the time, so that alone holds no node back. */
+const isTrouble = ({ stage }: Finding): boolean => stage !== 'starting';
+
+/** A node that is ill, or is going to be if its trouble lasts. */
+export function illNodes({ findings, verdicts }: Observation): BlockerOfPolicy | undefined {
+  const found = findings.find(isTrouble);
+  if (found === undefined) return undefined;
+  const verdict = verdicts.get(found.node.name);
+  return verdict === undefined || found.pod !== undefined ? illnessBlocker(found) : verdictBlocker(found.node.name, verdict);
+}
+
+/** The same among the canaries that are back. Trouble there means that the pool's target may not be a fix. */
+export function illCanaries({ findings, progress: { canaries } }: Observation): BlockerOfPolicy | undefined {
+  const isOnCanary = ({ node }: Finding): boolean => node.state === 'done' && canaries.includes(node.name);
+  const found = findings.find((each) => isTrouble(each) && isOnCanary(each));
+  return found && illnessBlocker(found, true);
+}
+
+/** A node whose trouble has lasted. Pods come and go, so nothing less makes a complete pool incomplete. */
+export function confirmedIllness({ findings }: Observation): BlockerOfPolicy | undefined {
+  const found = findings.find(({ stage }) => stage === 'failed');
+  return found && illnessBlocker(found);
+}
+
+/** A workload that was well before has begun to fail, for however short a time. */
+export function failingPods({ findings }: Observation): BlockerOfPolicy | undefined {
+  const found = findings.find((each) => each.wasWell === true && isFailing(each));
+  return found && illnessBlocker(found);
+}
+
+/** Pods have moved to an updated node and failed there, or the node has failed during a trial. A drain would send more pods. */
+export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
+  const found = objections(seen.progress, seen).find(({ stage }) => stage === 'failed');
+  return found && blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
+}
+
+/** Any trouble, and also a starting pod whose workload a drain has left short. A node with a verdict is waited for by its slot. */
+export function unsettledNodes({ findings, verdicts, witnesses }: Observation): BlockerOfPolicy | undefined {
+  const isAwaited = (each: Finding): boolean => isTrouble(each) || (each.pod !== undefined && witnesses.isMissed(each.pod));
+  const found = findings.find((each) => !verdicts.has(each.node.name) && isAwaited(each));
+  return found && illnessBlocker(found);
+}
+
+/** A pod that a drain has moved has no node yet. */
+export function podUnplaced({ context, progress: { unplacedSince }, unplaced }: Observation): BlockerOfPolicy | undefined {
+  if (unplaced === undefined || unplacedSince === undefined) return undefined;
+  const end = Date.parse(unplacedSince) + schedulingWait;
+  if (context.time >= end) return undefined;
+  const until = timestamp(end);
+  return blocked('PODS_NOT_READY', `pod ${podName(unplaced)} has no node yet`, { help: `the rollout waits until ${until} at most`, until });
+}

@@ -1,0 +1,91 @@
+// Which gates of the policy and of health hold for which purpose.
+import type { Observation } from '../observe/observe.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import { confirmedIllness, failedUnderLoad, failingPods, illCanaries, illNodes, podUnplaced, unsettledNodes } from './health.js';
+import {
+  canariesUnproven,
+  canaryAway,
+  canaryFailed,
+  pauseBetweenWaves,
+  podsNotReady,
+  tooManyFailures,
+  trialRunning,
+  trialsSpent,
+  waveUpdating,
+  windowClosed,
+} from './policy.js';
+import { calmingWorkload, standingVerdict } from './version-verdict.js';
+
+/** The columns of the table, from left to right. */
+export const purposes = [
+  // May a node start?
+  'next', // The next node in line.
+  'fix', // A node whose update may end the harm, so it does not wait for that harm to end.
+  'retrial', // A node that is drained to try a workload, and is not updated.
+  'chosen', // A node that a person has selected. The person has chosen the time too.
+  'chosenFix', // The same, as a fix.
+  'again', // A lost node that has registered again. It has kept its slot.
+  'fixAgain', // The same, as a fix.
+
+  // May a node go on? These columns do not apply to a fix, a chosen node or one that is half updated: see steps/call-off.ts.
+  'drain', // A blocker calls the drain off, and withdraws a slot that is not in use yet.
+  'retrialDrain', // The same for a retrial.
+  'update', // A blocker makes a drained node wait for its update.
+
+  // Is the pool complete?
+  'end', // No node is left to start.
+  'rest', // A standing pool is between two rounds.
+] as const;
+
+export type Purpose = (typeof purposes)[number];
+
+type Cells<Columns extends readonly Purpose[]> = { readonly [Index in keyof Columns]: boolean };
+
+/** A row that lacks a cell does not compile. */
+type Row = readonly [gate: (seen: Observation) => BlockerOfPolicy | undefined, ...holds: Cells<typeof purposes>];
+
+const X = true;
+const _ = false;
+
+/**
+ * `X`: the gate holds. Users see the first blocker of a column, so failures come before planned waits.
+ *
+ * The five rows from `illNodes` on ask about the same findings, more or less strictly, so a column needs at most one of them.
+ */
+// oxfmt-ignore
+const rows: readonly Row[] = [
+  //                  next  fix  retrial  chosen  chosenFix  again  fixAgain    drain  retrialDrain  update    end  rest
+  [tooManyFailures,   X,    X,   X,       _,      _,         X,     X,          X,     X,            _,        _,   _],
+  [canaryFailed,      X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
+  [canaryAway,        X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [failedUnderLoad,   _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
+  [standingVerdict,   X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
+  [canariesUnproven,  X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [trialsSpent,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [trialRunning,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [waveUpdating,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [podsNotReady,      X,    _,   X,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [illNodes,          X,    _,   X,       X,      _,         X,     _,          _,     _,            _,        _,   _],
+  [illCanaries,       _,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [failingPods,       _,    _,   _,       _,      _,         _,     _,          _,     _,            X,        _,   _],
+  [unsettledNodes,    _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [confirmedIllness,  _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        _,   X],
+  [calmingWorkload,   X,    _,   X,       X,      _,         X,     _,          _,     _,            X,        X,   _],
+  [podUnplaced,       _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [pauseBetweenWaves, X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [windowClosed,      X,    X,   X,       _,      _,         X,     X,          _,     _,            _,        _,   _],
+];
+
+/** The first blocker in a column. */
+export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy | undefined {
+  const cell = 1 + purposes.indexOf(purpose);
+  for (const row of rows) {
+    const [gate] = row;
+    const blocker = row[cell] === X ? gate(seen) : undefined;
+    if (blocker !== undefined) return blocker;
+  }
+  return undefined;
+}
+
+/** Whether there is anything that a fix could end. Nothing else in the table holds back a node that a person has chosen. */
+export const showsHarm = (seen: Observation): boolean => blockerFor('chosen', seen) !== undefined;
