@@ -18,6 +18,8 @@ export const exampleFile = (path: string): string =>
 const names = ['metal-1', 'metal-2', 'metal-3'];
 const namespace = 'node-rollout';
 const ready = [{ type: 'Ready', status: 'True' }];
+/** Only a rollout that hangs takes this long. On a busy machine, each start of the program can take half a minute. */
+const hangMilliseconds = 480_000;
 const merge = (body: object) => ({ type: 'merge', body }) as const;
 
 /** A program that rolls the nodes with the label `pool=metal`. */
@@ -62,7 +64,7 @@ export async function rollWith(roller: Roller, administrator: string, kubeconfig
     const problems = new Set<string>();
     const updated: string[] = [];
     let isKilled = false;
-    const deadline = Date.now() + 120_000;
+    const deadline = Date.now() + hangMilliseconds;
     while ((await roller.status(client, output)) !== complete && Date.now() < deadline && program.exitCode === null) {
       const nodes = await listPool(client);
       const pods = (await client.list<Pod>(resources.pods, { namespace })).items;
@@ -123,7 +125,7 @@ async function createPool(client: KubeClient): Promise<void> {
   await runPods(client, await listPool(client), []);
   const budget = { metadata: { namespace, name: 'store' }, spec: { minAvailable: 2, selector: { matchLabels: { app: 'store' } } } };
   await client.create(resources.podDisruptionBudgets, budget);
-  const data = { pool: 'metal', target: 'v2', policy: JSON.stringify({ maxUnavailable: 1, canary: 1 }) };
+  const data = { pool: 'metal', target: 'v2', policy: JSON.stringify({ maxUnavailable: 1, canary: 1, soak: '1s' }) };
   await client.create<ConfigMap>(resources.configMaps, { metadata: { namespace, name: 'rollout' }, data });
 }
 
