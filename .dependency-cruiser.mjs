@@ -40,10 +40,26 @@ export const floors = [
 /** What the tests of any package may import too: the stand-ins, and the objects that they speak of. */
 const inAnyTest = ['api', 'test-cluster', 'simulation'];
 
-/** The folders of a package, lowest first. A folder imports only those before it. */
+/** The parts of a folder, lowest first. A part imports only those before it. */
 const layers = {
-  'node-state': ['objects', 'node', 'public', 'protocol'],
-  rollout: ['objects', 'node', 'policy', 'drain', 'core', 'drivers', 'public', 'reading'],
+  'node-state/src': ['objects', 'node', 'public', 'protocol'],
+  'rollout/src': ['objects', 'node', 'policy', 'drain', 'core', 'drivers', 'public', 'reading'],
+  'rollout/src/core': [
+    'record',
+    'node.ts',
+    'gate.ts',
+    'outcome.ts',
+    'types.ts',
+    'calls',
+    'observe',
+    'proof',
+    'observation.ts',
+    'gates',
+    'steps',
+    'status',
+    'forecast',
+    'create.ts',
+  ],
 };
 
 const anyOf = (names) => `(?:${names.join('|')})`;
@@ -69,13 +85,13 @@ const floorRules = mayImport.flatMap(([name, allowed]) => [
   ),
 ]);
 
-const layerRules = Object.entries(layers).flatMap(([name, folders]) =>
-  folders.map((folder, index) =>
+const layerRules = Object.entries(layers).flatMap(([folder, parts]) =>
+  parts.map((part, index) =>
     rule(
       'layers',
       'A folder imports only those before it in `layers` of .dependency-cruiser.mjs.',
-      { path: `^packages/${name}/src/${folder}/` },
-      { path: `^packages/${name}/src/`, pathNot: `^packages/${name}/src/${anyOf(folders.slice(0, index + 1))}/` },
+      { path: `^packages/${folder}/${part}(?:/|$)` },
+      { path: `^packages/${folder}/`, pathNot: `^packages/${folder}/${anyOf(parts.slice(0, index + 1))}(?:/|$)` },
     ),
   ),
 );

@@ -26,8 +26,8 @@ export type {
 } from '@gardener-inplace/node-state';
 export type { RolloutAssumptions } from './core/forecast/assumptions.js';
 export type { NodeForecast, Rollout, RolloutForecast, Wave } from './core/forecast/types.js';
-export type { Call, CallAnswer } from './core/gates/calls/types.js';
-export type { Gate } from './core/gates/gate.js';
+export type { Call, CallAnswer } from './core/record/calls.js';
+export type { Gate } from './core/gate.js';
 export type { SelectionStop } from './core/gates/gates.js';
 export { hasRelevantChange } from './core/observe/relevant-change.js';
 export type { SetAside } from './core/record/set-aside.js';

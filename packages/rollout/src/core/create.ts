@@ -11,7 +11,7 @@ import { withRecorded } from '../policy/actions.js';
 import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
 import { rulesOf } from '../policy/rules.js';
 import { mayTry, updatesAround } from './gates/budgets.js';
-import { recordedActions } from './gates/calls/calls.js';
+import { recordedActions } from './gates/calls.js';
 import { candidatesOf, startsOf } from './gates/candidates.js';
 import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';

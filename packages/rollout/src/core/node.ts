@@ -42,7 +42,7 @@ export interface NodeFacts {
 }
 
 /** How far the rollout has come with a node. */
-export interface Standing {
+export interface UpdateState {
   /**
    * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored until it takes pods again. `failed`: its
    * update failed. `done`: updated and back, or never needed the update. `leaving`: no longer the rollout's concern.
@@ -65,7 +65,7 @@ export interface Standing {
 }
 
 /** A node as every part of the core sees it, for every kind of pool. */
-export interface RolloutNode extends NodeFacts, Standing {}
+export interface RolloutNode extends NodeFacts, UpdateState {}
 
 /** What a driver may know about a single node. Timeouts override the policy's. */
 interface NodeSettings {
@@ -86,7 +86,7 @@ interface NodeSettings {
 const noMarks = readMarks({});
 
 /** A node of which only the state counts: one that is lost, set aside or simulated. */
-export const nodeInState = (node: Node, state: Standing['state'], selection: Selector = 'ours'): RolloutNode => ({
+export const nodeInState = (node: Node, state: UpdateState['state'], selection: Selector = 'ours'): RolloutNode => ({
   name: nameOf(node),
   node,
   marks: noMarks,

@@ -1,10 +1,10 @@
 // What the gates answer.
 import type { Blocker } from '../objects/blocker.js';
-import type { Call } from './gates/calls/types.js';
+import type { Call } from './record/calls.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 
 /** Why a node keeps its slot although no update is at work on it. It exists in the rollout's record only. */
-export interface Verdict {
+export interface KeptSlot {
   readonly code: 'NODE_WORSE' | 'NODE_LOST';
   /** A phrase that follows the node's name. */
   readonly cause: string;
@@ -73,13 +73,13 @@ export interface DrainOrders {
 export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
-  /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if verdicts cause it. */
+  /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if kept slots cause it. */
   readonly blocker: BlockerOfPolicy | undefined;
   /** Waiting nodes whose agents are to be asked to stage the update. */
   readonly toStage?: readonly string[];
   /** Waiting nodes that the policy skips, by name. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  readonly verdicts: ReadonlyMap<string, Verdict>;
+  readonly keptSlots: ReadonlyMap<string, KeptSlot>;
   /** Nodes whose health the answer rests on. */
   readonly reliesOn: readonly string[];
   readonly calls: readonly Call[];

@@ -6,8 +6,8 @@ import type { Heartbeats } from '../node/heartbeats.js';
 import type { Blocker, BlockerCode, Cause } from '../objects/blocker.js';
 import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
-import type { CallAnswer } from './gates/calls/types.js';
-import type { Gate } from './gates/gate.js';
+import type { CallAnswer } from './record/calls.js';
+import type { Gate } from './gate.js';
 import type { RolloutNode, Setback } from './node.js';
 import type { BlockerOfPolicy, Starts } from './outcome.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
@@ -217,7 +217,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** Picks, from nodes in the policy's order, those that can be drained together. It asks `mayGo` for each only when its turn has come. */
   readonly admit?: ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>) | undefined;
-  /** Apart from the nodes that have a verdict. Default: none. */
+  /** Apart from the nodes that keep their slot. Default: none. */
   readonly away?: Away | undefined;
   /** The caller's gates. */
   readonly gates?: readonly Gate[] | undefined;

@@ -60,3 +60,10 @@ export const isHealthyNode = (node: Node, problemConditions: string | undefined)
   !isTerminating(node) &&
   isReady(node) &&
   problemConditionsOf(problemConditions).every((type) => (findCondition(node, type)?.status ?? 'False') === 'False');
+
+/** Why a node that holds no slot takes no pods. */
+export function outageOf(node: Node): string {
+  if (isTerminating(node)) return 'being deleted';
+  if (!isReady(node)) return 'not ready';
+  return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;
+}

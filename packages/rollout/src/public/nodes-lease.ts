@@ -7,7 +7,7 @@ import { groupBy, nameOf, parseJson } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
 import { checkPolicyInUse } from '../policy/check.js';
 import type { CanonicalPolicy, PoolPolicy } from '../policy/policy.js';
-import type { Gate } from '../core/gates/gate.js';
+import type { Gate } from '../core/gate.js';
 import { setAsideKinds } from '../core/record/set-aside.js';
 
 type Refusal = NonNullable<ReturnType<Gate>>;

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { startContext } from '../../src/core/gates/starts.js';
 import { blockerFor, type Purpose, purposes } from '../../src/core/gates/table.js';
 import { nodeInState, type RolloutNode } from '../../src/core/node.js';
-import { observe } from '../../src/core/observe/observe.js';
+import { observe } from '../../src/core/observation.js';
 import { witnessKey } from '../../src/core/observe/witnesses.js';
 import { namedWorkloadOf } from '../../src/core/observe/workload-names.js';
 import type { FailedWorkload } from '../../src/core/record/failed-workload.js';

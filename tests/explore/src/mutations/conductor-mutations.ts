@@ -56,7 +56,7 @@ export const conductorMutations: readonly Mutation[] = [
     name: 'a conductor gives the slot of a lost node to another',
     breaks: 'lost',
     file: 'rollout/core/gates/starts.ts',
-    find: 'given.freeSlots - slotsOfVerdicts(given, seen)',
+    find: 'given.freeSlots - uncountedSlots(given, seen)',
     replace: 'given.freeSlots',
     shownBy: alone({}, 'deletion'),
   },
@@ -121,7 +121,7 @@ export const conductorMutations: readonly Mutation[] = [
     breaks: 'done',
     file: 'rollout/core/gates/starts.ts',
     find: 'blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)',
-    replace: 'given.nodes.every(isDone) && [...verdicts.values()].every(({ code }) => code !== "NODE_LOST")',
+    replace: 'given.nodes.every(isDone) && [...keptSlots.values()].every(({ code }) => code !== "NODE_LOST")',
     shownBy: alone({ faults: 1 }, 'outage', 'deletion'),
   },
   {

@@ -213,7 +213,7 @@ export const mutations: readonly Mutation[] = [
     'give the slot of a lost node to another',
     '10 lost',
     gate,
-    ['given.freeSlots - slotsOfVerdicts(given, seen)', 'given.freeSlots'],
+    ['given.freeSlots - uncountedSlots(given, seen)', 'given.freeSlots'],
     { nodes: 2, faults: 1 },
   ),
   mutation(

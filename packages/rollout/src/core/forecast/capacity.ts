@@ -1,6 +1,7 @@
+import { outageOf } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
-import { limitUsedUp, outageOf, useOfLimit } from '../gates/limit.js';
+import { limitUsedUp, useOfLimit } from '../gates/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../record/set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
 import type { ForecastGroup, ForecastInput, ForecastNode } from './input.js';

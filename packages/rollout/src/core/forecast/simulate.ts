@@ -7,8 +7,8 @@ import { resolveLimit } from '../gates/limit.js';
 import { decideStarts, startContext } from '../gates/starts.js';
 import { windowWarnings } from '../gates/window.js';
 import { automatic, type RolloutNode } from '../node.js';
-import { observe } from '../observe/observe.js';
-import { verdictBlocker } from '../observe/tracks.js';
+import { observe } from '../observation.js';
+import { keptSlotBlocker } from '../observe/tracks.js';
 import type { Starts } from '../outcome.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
@@ -26,7 +26,7 @@ export function simulate(
   input: ForecastInput,
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): RolloutForecast {
-  const { context, verdicts, restarts, actual } = startingPoint(input, assumptions.now);
+  const { context, keptSlots, restarts, actual } = startingPoint(input, assumptions.now);
   const { progress } = observe(context);
   const { rules } = context;
   const assumed = assume(caller, assumptions, { rules, durations: input.durations ?? progress.durations, size: input.nodes.length });
@@ -59,13 +59,13 @@ export function simulate(
   }
 
   const failed = nodes.flatMap(({ node, state, obstacle }) => (state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : []));
-  const [judged] = verdicts.values();
+  const [judged] = keptSlots.values();
   const ended = [...pool.nodes.values()];
   const forecast = recorder.forecast({
     nodes: [...ended, ...lost],
     limit: input.maxUnavailable,
     shootInfo: input.shootInfo,
-    failures: new Map([...failed, ...stillDown(actual, ended), ...verdicts]),
+    failures: new Map([...failed, ...stillDown(actual, ended), ...keptSlots]),
     whyLeft: pool.whyLeft(judged),
   });
   const warnings = windowWarnings(context, progress);
@@ -88,19 +88,21 @@ function startingPoint(input: ForecastInput, now: string) {
   const seen = observe(actual);
   const passing = { ...input.rules.policy, checks: [], hooks: [] };
   const again =
-    seen.verdicts.size === 0 ? [] : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.verdicts.size })).start;
+    seen.keptSlots.size === 0
+      ? []
+      : decideStarts(startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.keptSlots.size })).start;
   const restarts = new Map(
     again.flatMap((name) => {
-      const opensAt = seen.verdicts.has(name) ? openingFor(input.ask, name, now) : undefined;
+      const opensAt = seen.keptSlots.has(name) ? openingFor(input.ask, name, now) : undefined;
       return opensAt === undefined ? [] : [[name, Date.parse(opensAt)] as const];
     }),
   );
-  const lasting = [...seen.verdicts].filter(
+  const lasting = [...seen.keptSlots].filter(
     ([name, { isFailed }]) => (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
   );
-  const verdicts = new Map(lasting.map(([name, verdict]) => [name, verdictBlocker(name, verdict)]));
+  const keptSlots = new Map(lasting.map(([name, keptSlot]) => [name, keptSlotBlocker(name, keptSlot)]));
   const nodes = seen.context.nodes.map((each): RolloutNode =>
-    seen.verdicts.has(nameOf(each.node)) ? { ...each, state: verdicts.has(nameOf(each.node)) ? 'failed' : 'updating' } : each,
+    seen.keptSlots.has(nameOf(each.node)) ? { ...each, state: keptSlots.has(nameOf(each.node)) ? 'failed' : 'updating' } : each,
   );
   const { tracked, canaries } = seen.progress;
   const followed = tracked?.flatMap((track) =>
@@ -110,7 +112,7 @@ function startingPoint(input: ForecastInput, now: string) {
   const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
   // A verdict outlasts its pods, so only a fix is assumed to end it.
   const mayBeFixed = (name: string): boolean => (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
-  const failedWorkloads = seen.standing.filter((each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed));
+  const failedWorkloads = seen.verdicts.filter((each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed));
   const recovered = { workloads: [], ill: undefined, failedWorkloads, awaitsFirstPod: undefined, failedTrials: undefined };
   const progress = { ...seen.progress, ...soak, ...recovered, hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
@@ -130,7 +132,7 @@ function startingPoint(input: ForecastInput, now: string) {
     );
   return {
     context: startContext({ nodes, pods, rules, progress, shootInfo, setAside, isTargetKnown, controlPlane, freeSlots: 0, now }),
-    verdicts,
+    keptSlots,
     restarts,
     actual,
   };
@@ -140,9 +142,9 @@ function startingPoint(input: ForecastInput, now: string) {
 function stillDown(actual: StartContext, ended: readonly SimulatedNode[]): readonly (readonly [string, Blocker])[] {
   const down = ended.filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node)).map(({ node }) => nameOf(node));
   if (down.length === 0 || automatic(ended).some(({ state }) => state === 'waiting')) return [];
-  const { verdicts } = observe({ ...actual, nodes: actual.nodes.filter(({ state }) => state !== 'waiting') });
-  return [...verdicts].flatMap(([name, verdict]) =>
-    down.includes(name) ? [[name, verdictBlocker(name, { code: verdict.code, cause: verdict.cause, isFailed: true })] as const] : [],
+  const { keptSlots } = observe({ ...actual, nodes: actual.nodes.filter(({ state }) => state !== 'waiting') });
+  return [...keptSlots].flatMap(([name, keptSlot]) =>
+    down.includes(name) ? [[name, keptSlotBlocker(name, { code: keptSlot.code, cause: keptSlot.cause, isFailed: true })] as const] : [],
   );
 }
 

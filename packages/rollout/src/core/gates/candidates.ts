@@ -6,7 +6,7 @@ import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automatic, isByPerson, type RolloutNode } from '../node.js';
 import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
-import { memoryOf } from '../observe/observe.js';
+import { memoryOf } from '../observation.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { Starts } from '../outcome.js';
 import type { NodeGroup, Pool, RolloutContext, StartInput } from '../types.js';

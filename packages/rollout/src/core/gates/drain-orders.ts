@@ -1,5 +1,5 @@
 // What becomes of the drains that are under way when the version turns out to be bad, or may be.
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import type { DrainOrders } from '../outcome.js';
 import { runningTrial } from '../record/trial.js';
 import { trialRunning } from './policy.js';

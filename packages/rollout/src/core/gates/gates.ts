@@ -16,7 +16,7 @@ import { isTracked } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
-import { firstOf, type Gate, type GateFacts } from './gate.js';
+import { firstOf, type Gate, type GateFacts } from '../gate.js';
 import { failureBudgetSpent, noFreeSlot } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';

@@ -4,9 +4,9 @@ import { podName } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { isFailing } from '../observe/failed-workloads.js';
 import { illnessBlocker } from '../observe/illness.js';
-import type { Observation } from '../observe/observe.js';
-import { verdictBlocker } from '../observe/tracks.js';
-import { objections } from '../observe/trial.js';
+import type { Observation } from '../observation.js';
+import { keptSlotBlocker } from '../observe/tracks.js';
+import { objections } from '../proof/trial.js';
 import type { Finding } from '../observe/witnesses.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 
@@ -17,11 +17,11 @@ const schedulingWait = minute;
 const isTrouble = ({ stage }: Finding): boolean => stage !== 'starting';
 
 /** A node that is ill, or is going to be if its trouble lasts. */
-export function illNodes({ findings, verdicts }: Observation): BlockerOfPolicy | undefined {
+export function illNodes({ findings, keptSlots }: Observation): BlockerOfPolicy | undefined {
   const found = findings.find(isTrouble);
   if (found === undefined) return undefined;
-  const verdict = verdicts.get(found.node.name);
-  return verdict === undefined || found.pod !== undefined ? illnessBlocker(found) : verdictBlocker(found.node.name, verdict);
+  const keptSlot = keptSlots.get(found.node.name);
+  return keptSlot === undefined || found.pod !== undefined ? illnessBlocker(found) : keptSlotBlocker(found.node.name, keptSlot);
 }
 
 /** The same among the canaries that are back. Trouble there means that the pool's target may not be a fix. */
@@ -49,10 +49,10 @@ export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined 
   return found && blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
 }
 
-/** Any trouble, and also a starting pod whose workload a drain has left short. A node with a verdict is waited for by its slot. */
-export function unsettledNodes({ findings, verdicts, witnesses }: Observation): BlockerOfPolicy | undefined {
+/** Any trouble, and also a starting pod whose workload a drain has left short. A node that keeps its slot is waited for by that. */
+export function unsettledNodes({ findings, keptSlots, witnesses }: Observation): BlockerOfPolicy | undefined {
   const isAwaited = (each: Finding): boolean => isTrouble(each) || (each.pod !== undefined && witnesses.isMissed(each.pod));
-  const found = findings.find((each) => !verdicts.has(each.node.name) && isAwaited(each));
+  const found = findings.find((each) => !keptSlots.has(each.node.name) && isAwaited(each));
   return found && illnessBlocker(found);
 }
 

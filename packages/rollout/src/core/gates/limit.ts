@@ -1,16 +1,15 @@
-import { type IntOrString, type Node, resolveIntOrPercent } from '@gardener-inplace/api';
+import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { isUnreachable } from '../../drain/force.js';
 import { isSilent } from '../../node/heartbeats.js';
 import { lastUpdateTimes } from '../../node/history.js';
-import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
-import { countOf, findCondition, isReady, isTerminating, lazy, listed } from '../../objects/helpers.js';
+import { countOf, findCondition, isReady, lazy, listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
-import { isJustBack } from '../observe/verdicts.js';
+import { isJustBack } from '../observe/kept-slots.js';
 import { hasSlot } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -102,13 +101,6 @@ export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down:
   const help = 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
   const isOrdinary = down.length === 0 && holders.every(({ isDown }) => isDown !== true);
   return blocked('NO_FREE_SLOT', cause, isOrdinary ? { shownAs: 'QUEUED' } : { help });
-}
-
-/** Why a node that holds no slot takes no pods. */
-export function outageOf(node: Node): string {
-  if (isTerminating(node)) return 'being deleted';
-  if (!isReady(node)) return 'not ready';
-  return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;
 }
 
 /** How many failed nodes stop the rollout of a pool of this size. */

@@ -5,10 +5,10 @@ import { listed, nameOf, own } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { Away, RolloutContext, StartContext } from '../types.js';
-import { callerBlocker } from './gate.js';
+import { callerBlocker } from '../gate.js';
 import { minReadyWait } from './limit.js';
 
-/** What the marks and slots show. The stages add the nodes that have a verdict, and those that they pick. */
+/** What the marks and slots show. The stages add the nodes that keep their slot, and those that they pick. */
 export function awayNodes(rollout: RolloutContext): Away {
   const found = rollout.nodes.filter(
     (each) =>

@@ -1,7 +1,7 @@
 // Whose turn it is: one queue for the nodes that we select, and one for those that people have selected.
 import { countOf } from '../../objects/helpers.js';
 import { automatic, isByPerson } from '../node.js';
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { none, type Queue } from './queue.js';
@@ -15,8 +15,8 @@ export function nextNodes(given: StartContext, seen: Observation, halt: BlockerO
   const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
   const ours = run(stages, { nodes: automatic(waiting), halt, free, ahead: [] }, seen, given);
   if (given.freeForPeople === undefined) return ours;
-  // A node with a verdict keeps its slot here too.
-  const judged = countOf([...seen.verdicts.keys()], (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''));
+  // A node that is worse or lost keeps its slot here too.
+  const judged = countOf([...seen.keptSlots.keys()], (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''));
   const queue = { nodes: waiting.filter(isByPerson), halt: undefined, free: given.freeForPeople - judged, ahead: ours.picked };
   const theirs = run(stagesByPerson, queue, seen, given);
   return {

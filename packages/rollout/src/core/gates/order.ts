@@ -4,11 +4,11 @@ import { nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { type CandidateView, settingOf } from '../../policy/policy.js';
 import { automatic, type RolloutNode } from '../node.js';
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { isAnnounced } from './calls/hooks.js';
+import { isAnnounced } from '../calls/hooks.js';
 import { markedPod } from './pod-marks.js';
 
 type Comparator = (a: CandidateView, b: CandidateView) => number;

@@ -7,16 +7,16 @@ import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
 import { illnessBlocker } from '../observe/illness.js';
-import { type Observation, rememberedNodes } from '../observe/observe.js';
-import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../observe/soak.js';
-import { verdictBlocker } from '../observe/tracks.js';
-import { mostTrials, objections, trialBlocker } from '../observe/trial.js';
+import { type Observation, rememberedNodes } from '../observation.js';
+import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../proof/soak.js';
+import { keptSlotBlocker } from '../observe/tracks.js';
+import { mostTrials, objections, trialBlocker } from '../proof/trial.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import { runningTrial } from '../record/trial.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { checkBlocker, firstUnpassed } from './calls/checks.js';
+import { checkBlocker, firstUnpassed } from '../calls/checks.js';
 import { failureLimit } from './limit.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */
@@ -37,10 +37,10 @@ export function trialRunning(seen: Observation): BlockerOfPolicy | undefined {
 /** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
 
-/** The first node that keeps its slot by a verdict, failed ones first. */
-export function firstVerdict({ verdicts }: Observation): BlockerOfPolicy | undefined {
-  const found = [...verdicts].find(([, { isFailed }]) => isFailed) ?? [...verdicts][0];
-  return found && verdictBlocker(...found);
+/** The first node that keeps its slot, failed ones first. */
+export function firstKeptSlot({ keptSlots }: Observation): BlockerOfPolicy | undefined {
+  const found = [...keptSlots].find(([, { isFailed }]) => isFailed) ?? [...keptSlots][0];
+  return found && keptSlotBlocker(...found);
 }
 
 type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
@@ -59,32 +59,32 @@ export const outsideWindow = (context: Calendar, progress: RolloutProgress): Blo
 
 export const windowClosed = ({ context, progress }: Observation): BlockerOfPolicy | undefined => outsideWindow(context, progress);
 
-export function tooManyFailures({ context: { nodes: all, policy }, verdicts }: Observation): BlockerOfPolicy | undefined {
+export function tooManyFailures({ context: { nodes: all, policy }, keptSlots }: Observation): BlockerOfPolicy | undefined {
   const nodes = automatic(all);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const limit = failureLimit(policy, nodes.length);
   if (failed.length < limit) return undefined;
   const cause = `${listed(failed, 3)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
-  const judged = failed.find((name) => verdicts.has(name));
+  const judged = failed.find((name) => keptSlots.has(name));
   if (judged === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
-  const verdict = verdictBlocker(judged, verdicts.get(judged)!);
-  return because('TOO_MANY_FAILURES', `${cause}: ${verdict.cause}`, verdict);
+  const keptSlot = keptSlotBlocker(judged, keptSlots.get(judged)!);
+  return because('TOO_MANY_FAILURES', `${cause}: ${keptSlot.cause}`, keptSlot);
 }
 
 /** A canary whose update has failed, or that has been worse or lost for too long. */
-export function canaryFailed({ context, progress: { canaries }, verdicts }: Observation): BlockerOfPolicy | undefined {
+export function canaryFailed({ context, progress: { canaries }, keptSlots }: Observation): BlockerOfPolicy | undefined {
   const name = canaries.find((each) => context.nodeNamed(each)?.state === 'failed');
   if (context.rules.canary === 0 || name === undefined) return undefined;
-  const verdict = verdicts.get(name);
-  const found = verdict === undefined ? blocked('FAILED', `${name} failed`, retryAdvice(name)) : verdictBlocker(name, verdict);
+  const keptSlot = keptSlots.get(name);
+  const found = keptSlot === undefined ? blocked('FAILED', `${name} failed`, retryAdvice(name)) : keptSlotBlocker(name, keptSlot);
   return because('CANARY_FAILED', `canary ${found.cause}`, found);
 }
 
 /** A canary that keeps its slot because it is worse or lost. */
-export function canaryAway({ context, progress: { canaries }, verdicts }: Observation): BlockerOfPolicy | undefined {
-  const name = canaries.find((each) => verdicts.has(each));
+export function canaryAway({ context, progress: { canaries }, keptSlots }: Observation): BlockerOfPolicy | undefined {
+  const name = canaries.find((each) => keptSlots.has(each));
   if (context.rules.canary === 0 || name === undefined) return undefined;
-  const found = verdictBlocker(name, verdicts.get(name)!);
+  const found = keptSlotBlocker(name, keptSlots.get(name)!);
   return because('CANARY_UNHEALTHY', `canary ${found.cause}`, found);
 }
 
@@ -113,11 +113,11 @@ export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined
   });
 }
 
-export function waveUpdating({ context: { rules, nodeNamed }, progress, verdicts }: Observation): BlockerOfPolicy | undefined {
+export function waveUpdating({ context: { rules, nodeNamed }, progress, keptSlots }: Observation): BlockerOfPolicy | undefined {
   const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
   if (updating.length === 0) return undefined;
-  const judged = updating.find((name) => verdicts.has(name));
-  if (judged !== undefined) return verdictBlocker(judged, verdicts.get(judged)!);
+  const judged = updating.find((name) => keptSlots.has(name));
+  if (judged !== undefined) return keptSlotBlocker(judged, keptSlots.get(judged)!);
   return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
 }
 

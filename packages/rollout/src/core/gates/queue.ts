@@ -2,11 +2,11 @@
 import type { Node } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { isAnnounced } from './calls/hooks.js';
+import { isAnnounced } from '../calls/hooks.js';
 import type { Turns } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
 import { inTurn } from './order.js';
@@ -86,9 +86,9 @@ export const inOrderOf =
 /** The nodes that are away, whether their marks show that or not. */
 export function awayIn(
   { ahead }: Queue,
-  { verdicts }: Observation,
+  { keptSlots }: Observation,
   { away = none, nodeNamed }: StartContext,
 ): Map<string, Node | undefined> {
-  const unmarked = [...ahead.map(({ name }) => name), ...verdicts.keys()];
+  const unmarked = [...ahead.map(({ name }) => name), ...keptSlots.keys()];
   return new Map([...away, ...unmarked.map((name) => [name, nodeNamed(name)?.node] as const)]);
 }

@@ -4,9 +4,9 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { dueRetrial, dueTrial } from '../observe/trial.js';
+import { dueRetrial, dueTrial } from '../proof/trial.js';
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -23,7 +23,7 @@ import { blockerFor, showsHarm } from './table.js';
 import { takesFix } from './version-verdict.js';
 import { missesWindow, windowTurns } from './window.js';
 
-/** @param given the pool as the driver sees it, without verdicts */
+/** @param given the pool as the driver sees it, without kept slots */
 export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Partial<Queue>;
 
 export const stages: readonly Stage[] = [
@@ -83,7 +83,7 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation) {
 }
 
 /** Without an ill node, one canary takes the fix. */
-const roomForFix = ({ standing, ill }: Observation): number => (standing.length > 0 && ill === undefined ? 1 : Infinity);
+const roomForFix = ({ verdicts, ill }: Observation): number => (verdicts.length > 0 && ill === undefined ? 1 : Infinity);
 
 function chosen(queue: Queue, seen: Observation) {
   const forFix = blockerFor('chosenFix', seen);
@@ -152,10 +152,10 @@ function soleControlPlane(queue: Queue, seen: Observation) {
 
 /** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
 function restarts(queue: Queue, seen: Observation, given: StartContext) {
-  const { verdicts, progress } = seen;
-  if (queue.free < 0 || verdicts.size === 0) return {};
+  const { keptSlots, progress } = seen;
+  if (queue.free < 0 || keptSlots.size === 0) return {};
   const quorum = quorumOf(queue, seen, given);
-  const nodes = [...verdicts.keys()]
+  const nodes = [...keptSlots.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter((each) => each.state === 'waiting' && isByPerson(each) === queue.isByPerson && !given.isBlocked?.(each.node))
     .filter((each) => blockerFor(takesFix(seen, each) ? 'fixAgain' : 'again', seen) === undefined)

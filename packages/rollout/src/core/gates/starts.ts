@@ -3,8 +3,8 @@ import { indexPods } from '../../drain/disruptions.js';
 import { timestamp } from '../../objects/time.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { isOfLastDay } from '../observe/illness.js';
-import { memoryOf, type Observation, observe } from '../observe/observe.js';
-import { dueTrial } from '../observe/trial.js';
+import { memoryOf, type Observation, observe } from '../observation.js';
+import { dueTrial } from '../proof/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
 import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
@@ -12,10 +12,10 @@ import { runningTrial } from '../record/trial.js';
 import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
 import { drainOrdersOf } from './drain-orders.js';
-import { decideCalls } from './calls/calls.js';
+import { decideCalls } from './calls.js';
 import { closingTimes } from './closing.js';
 import { nextNodes } from './next-nodes.js';
-import { firstVerdict, missingCanaries, pauseBetweenWaves } from './policy.js';
+import { firstKeptSlot, missingCanaries, pauseBetweenWaves } from './policy.js';
 import { blockerFor } from './table.js';
 import { alarmOf, verdictTimes } from './version-verdict.js';
 import { graceOn, windowWarnings } from './window.js';
@@ -38,7 +38,7 @@ const nothing: Starts = {
   start: [],
   blocker: undefined,
   skipped: new Map(),
-  verdicts: new Map(),
+  keptSlots: new Map(),
   reliesOn: [],
   calls: [],
   soaking: [],
@@ -64,12 +64,12 @@ function betweenRollouts(seen: Observation): Starts {
 export function decideStarts(given: StartContext): Starts {
   if (given.progress === undefined && given.nodes.every(isDone)) return given.isStanding ? betweenRollouts(observe(given)) : nothing;
   const seen = observe(given);
-  const { context, progress: observed, verdicts } = seen;
+  const { context, progress: observed, keptSlots } = seen;
   const reliesOn = judgedNodes(given, seen);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
-  const free = given.freeSlots - slotsOfVerdicts(given, seen);
+  const free = given.freeSlots - uncountedSlots(given, seen);
   const byPolicy = (waiting.length > 0 ? blockerFor('next', seen) : undefined) ?? lastWaveBlocker(seen);
-  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstVerdict(seen) : undefined);
+  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstKeptSlot(seen) : undefined);
 
   const next = nextNodes(given, seen, blocker, free);
   const { again, picked, skipped } = next;
@@ -85,7 +85,7 @@ export function decideStarts(given: StartContext): Starts {
     started,
     { arePodsMissed: blocker?.code === 'PODS_NOT_READY', isRetrial: next.isRetrial === true },
   );
-  const ends = [blocker, ...skipped.values(), ...verdicts.values()].flatMap((each) => each?.until ?? []);
+  const ends = [blocker, ...skipped.values(), ...keptSlots.values()].flatMap((each) => each?.until ?? []);
   const times = [...closingTimes(progress, context.time), ...verdictTimes(seen)];
   const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const requeueAt = changes[0];
@@ -95,7 +95,7 @@ export function decideStarts(given: StartContext): Starts {
   return {
     start,
     skipped,
-    verdicts,
+    keptSlots,
     calls: [...calls, ...notifications],
     alarm,
     soaking,
@@ -127,7 +127,7 @@ function lastingMemory(seen: Observation, failedWorkloads: PoolMemory['failedWor
   const { members = [] } = seen.context;
   const memory = { ...memoryOf(seen.context, seen.progress), failedWorkloads };
   const isOpen = members.length === 0 || members.some((each) => isOfLastDay(seen.context, seen.context.memory, each));
-  const isKept = isOpen || seen.standing.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
+  const isKept = isOpen || seen.verdicts.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
   return isKept && Object.values(memory).some(Boolean) ? memory : undefined;
 }
 
@@ -155,20 +155,20 @@ function withControlPlane({ controlPlane, nodeNamed }: StartContext, judged: rea
 /** The last wave has to pass what a further wave would wait for. While updates run there is nothing to prove yet. */
 function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
   const { nodes, setAside } = seen.context;
-  const isOver = (each: RolloutNode): boolean => isDone(each) || seen.verdicts.has(each.name) || isLeftOut(setAside, each.name);
+  const isOver = (each: RolloutNode): boolean => isDone(each) || seen.keptSlots.has(each.name) || isLeftOut(setAside, each.name);
   return nodes.every(isOver) ? blockerFor('end', seen) : undefined;
 }
 
-/** Slots that verdicts keep, apart from those that the caller has counted. */
-function slotsOfVerdicts({ nodeNamed, missingCount = 0 }: StartContext, { verdicts }: Observation): number {
-  const found = [...verdicts.keys()].map(nodeNamed);
+/** The kept slots, apart from those that the caller has counted. */
+function uncountedSlots({ nodeNamed, missingCount = 0 }: StartContext, { keptSlots }: Observation): number {
+  const found = [...keptSlots.keys()].map(nodeNamed);
   const missing = found.filter((each) => each === undefined).length;
   return found.filter((each) => each !== undefined && each.isWorking).length + Math.max(0, missing - missingCount);
 }
 
-function withRetrial({ standing }: Observation, { failedWorkloads }: RolloutProgress, node: string): Partial<RolloutProgress> {
+function withRetrial({ verdicts }: Observation, { failedWorkloads }: RolloutProgress, node: string): Partial<RolloutProgress> {
   const trial = { node, givesBack: true };
-  if (standing.length === 0) return { trial, hasTriedRelease: true };
+  if (verdicts.length === 0) return { trial, hasTriedRelease: true };
   return {
     trial,
     failedWorkloads: failedWorkloads?.map((each) => (each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each)),

@@ -1,5 +1,5 @@
 // Which gates of the policy and of health hold for which purpose.
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import { confirmedIllness, failedUnderLoad, failingPods, illCanaries, illNodes, podUnplaced, unsettledNodes } from './health.js';
 import {
@@ -14,7 +14,7 @@ import {
   waveUpdating,
   windowClosed,
 } from './policy.js';
-import { calmingWorkload, standingVerdict } from './version-verdict.js';
+import { calmingWorkload, verdictAgainstVersion } from './version-verdict.js';
 
 /** The columns of the table, from left to right. */
 export const purposes = [
@@ -59,7 +59,7 @@ const rows: readonly Row[] = [
   [canaryFailed,      X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
   [canaryAway,        X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [failedUnderLoad,   _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
-  [standingVerdict,   X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
+  [verdictAgainstVersion,   X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
   [canariesUnproven,  X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [trialsSpent,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
   [trialRunning,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],

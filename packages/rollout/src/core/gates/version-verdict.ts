@@ -7,12 +7,12 @@ import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
 import { exposedIn } from '../observe/exposed.js';
 import { shortestRun, isFailing } from '../observe/failed-workloads.js';
-import type { Observation } from '../observe/observe.js';
+import type { Observation } from '../observation.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { Call } from './calls/types.js';
+import type { Call } from '../record/calls.js';
 
 const alarmMilliseconds = 10 * minute;
 /** A message names this many nodes and pods. */
@@ -22,7 +22,7 @@ const mostNames = 5;
 const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
 /** The gate. */
-export const standingVerdict = (seen: Observation): BlockerOfPolicy | undefined => clearestBlocker(seen, seen.standing);
+export const verdictAgainstVersion = (seen: Observation): BlockerOfPolicy | undefined => clearestBlocker(seen, seen.verdicts);
 
 /** A workload whose pods still fail says the most. */
 function clearestBlocker(seen: Observation, workloads: readonly FailedWorkload[]): BlockerOfPolicy | undefined {
@@ -87,30 +87,30 @@ export function calmingWorkload({ failedWorkloads, context }: Observation): Bloc
  * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
  * the pool's new target, or the next reboot of a host that has the version.
  */
-export function takesFix({ context, progress, ill, standing }: Observation, each: RolloutNode): boolean {
-  if (ill !== undefined || standing.length === 0) return own(ill, each.name) !== undefined;
+export function takesFix({ context, progress, ill, verdicts }: Observation, each: RolloutNode): boolean {
+  if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
   const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
     name !== each.name && (state === 'updating' || state === 'failed' || isOfThisRollout === true);
-  return (isNextReboot || standing.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
+  return (isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
 }
 
 const dueAt = ({ unattendedSince = '' }: FailedWorkload): number => Date.parse(unattendedSince) + alarmMilliseconds;
 
 /** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
-export const verdictTimes = ({ findings, failedWorkloads, standing, context }: Observation): readonly number[] =>
+export const verdictTimes = ({ findings, failedWorkloads, verdicts, context }: Observation): readonly number[] =>
   [
     ...findings.map(({ until = NaN }) => until),
-    ...standing.map(dueAt),
+    ...verdicts.map(dueAt),
     // The time of a failure that is under way is added up at each plan.
     ...failedWorkloads.filter((each) => each.failingSince ?? each.wellSince).map(() => context.time + minute / 4),
   ].filter((each) => each > context.time && each < Infinity);
 
 /** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
 export function alarmOf(seen: Observation) {
-  const { context, standing, progress } = seen;
+  const { context, verdicts, progress } = seen;
   // A workload that began to run in time is only waited for.
-  const overdue = standing.filter((each) => context.time >= dueAt(each) && !(Date.parse(each.wellSince ?? '') <= dueAt(each)));
+  const overdue = verdicts.filter((each) => context.time >= dueAt(each) && !(Date.parse(each.wellSince ?? '') <= dueAt(each)));
   const [first] = overdue;
   if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   const alarm = clearestBlocker(seen, overdue)!;

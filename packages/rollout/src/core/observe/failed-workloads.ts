@@ -28,8 +28,10 @@ export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage
 const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
 
 /** The workloads that stand against the version. */
-export const standingOf = (context: Pick<StartContext, 'setAside'>, workloads: readonly FailedWorkload[] = []): readonly FailedWorkload[] =>
-  workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
+export const verdictsAmong = (
+  context: Pick<StartContext, 'setAside'>,
+  workloads: readonly FailedWorkload[] = [],
+): readonly FailedWorkload[] => workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
 
 /** A new target may be the fix. An acceptance was about the old one, but a standing pool's next round may bring the same version. */
 export function inNewRollout(context: StartContext, workloads: readonly FailedWorkload[]): readonly FailedWorkload[] {

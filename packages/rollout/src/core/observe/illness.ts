@@ -12,7 +12,7 @@ import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { exposedIn } from './exposed.js';
-import { followFailedWorkloads, standingOf } from './failed-workloads.js';
+import { followFailedWorkloads, verdictsAmong } from './failed-workloads.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
 import { type Tracking, worseIn } from './tracks.js';
 import { belongsToNode, type Finding } from './witnesses.js';
@@ -25,7 +25,7 @@ export interface Health {
   readonly ill: RolloutProgress['ill'];
   readonly failedWorkloads: readonly FailedWorkload[];
   /** Those of them that stand against the version. */
-  readonly standing: readonly FailedWorkload[];
+  readonly verdicts: readonly FailedWorkload[];
 }
 
 /** An outage must not fill the record. */
@@ -42,7 +42,7 @@ export function isRecent(context: StartContext, each: RolloutNode): boolean {
 
 /** Whether the node was updated in the last 24 hours. While a verdict stands, no update grows old. */
 export function isOfLastDay(context: StartContext, memory: PoolMemory | undefined, { marks: found }: RolloutNode): boolean {
-  const [oldest] = standingOf(context, memory?.failedWorkloads);
+  const [oldest] = verdictsAmong(context, memory?.failedWorkloads);
   return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - (successTime(found) ?? 0) < day;
 }
 
@@ -60,7 +60,7 @@ export function oldNodes(context: StartContext, progress: RolloutProgress, track
   };
 }
 
-/** @param context without verdicts */
+/** @param context without kept slots */
 export function observeHealth(context: StartContext, progress: RolloutProgress, tracking: Tracking): Health {
   const { members = [], setAside, nodeNamed } = context;
   const { tracks, witnesses } = tracking;
@@ -76,7 +76,7 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
   const wasIll = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
   const found = judged.flatMap((node): readonly Finding[] => {
     const { name, state, phase } = node;
-    const isAway = (state === 'updating' || state === 'failed' || holdsSlot(phase)) && !tracking.verdicts.has(name);
+    const isAway = (state === 'updating' || state === 'failed' || holdsSlot(phase)) && !tracking.keptSlots.has(name);
     if (isAway) return wasIll(node) ? [{ ...takesFix, node }] : [];
     return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
   });
@@ -88,21 +88,21 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
     updated,
     isExposed,
   });
-  const standing = standingOf(context, failedWorkloads);
+  const verdicts = verdictsAmong(context, failedWorkloads);
   // A pod that crashes again and again never shows five minutes of failure by itself.
   const findings = found
-    .map((each): Finding => (each.hasError && standing.some((one) => isPodOf(one, each.pod)) ? { ...each, stage: 'failed' } : each))
+    .map((each): Finding => (each.hasError && verdicts.some((one) => isPodOf(one, each.pod)) ? { ...each, stage: 'failed' } : each))
     .sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed'));
   const ill = new Set([
     ...findings.filter(({ node, stage }) => stage === 'failed' || (stage === 'slow' && wasIll(node))).map(({ node }) => node.name),
-    ...standing.flatMap(({ nodes }) => nodes).filter((name) => judged.some((each) => each.name === name)),
+    ...verdicts.flatMap(({ nodes }) => nodes).filter((name) => judged.some((each) => each.name === name)),
   ]);
   const names = [...ill].sort().slice(0, maximumIll);
   return {
     updated,
     findings,
     failedWorkloads,
-    standing,
+    verdicts,
     ill: ill.size > 0 ? Object.fromEntries(names.map((name) => [name, ''])) : undefined,
   };
 }
@@ -110,19 +110,20 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
 function findingsOn(
   context: StartContext,
   progress: RolloutProgress,
-  { tracks, verdicts, witnesses }: Tracking,
+  { tracks, keptSlots, witnesses }: Tracking,
   each: RolloutNode,
 ): readonly Omit<Finding, 'node'>[] {
   const { rules, time, heartbeats, isStanding = false } = context;
   const { name, node, state } = each;
-  const [track, verdict, wasIll] = [tracks.get(name), verdicts.get(name), own(progress.ill, name) !== undefined];
+  const [track, keptSlot, wasIll] = [tracks.get(name), keptSlots.get(name), own(progress.ill, name) !== undefined];
   const failed = (cause: string | undefined) => (cause === undefined ? [] : [{ stage: 'failed', cause } as const]);
   const isCompared = rules.isCompared || progress.canaries.includes(name);
   // A node is often worse for a moment after its update, until its own pods have started.
-  const isSettled = wasIll || verdict?.isFailed === true || (!verdict?.isCheck && time - Date.parse(track?.since ?? '') > startupAllowance);
-  if (verdict?.code === 'NODE_LOST') return [];
+  const isSettled =
+    wasIll || keptSlot?.isFailed === true || (!keptSlot?.isCheck && time - Date.parse(track?.since ?? '') > startupAllowance);
+  if (keptSlot?.code === 'NODE_LOST') return [];
   if (!isReady(node) || isDead(heartbeats, name))
-    return isCompared && (verdict === undefined || isSettled) ? failed('the node is not ready') : [];
+    return isCompared && (keptSlot === undefined || isSettled) ? failed('the node is not ready') : [];
   // Without a memory of the last rollout, nothing tells its harm from older trouble.
   if (state === 'waiting' && track === undefined && !wasIll && !isStanding && progress.exposed === undefined) return [];
   const testimonies = witnesses
@@ -131,7 +132,10 @@ function findingsOn(
   const worse = track?.state === 'waiting' && wasIll ? worseIn(context, witnesses, track, each)[0] : undefined;
   const startedAt = Date.parse(track?.startedAt ?? '');
   const rejected = progress.canaries.includes(name) ? witnesses.judged(name, track) : [];
-  const ofNode = [...failed(isSettled && verdict ? `it ${verdict.cause}` : worse), ...failed(rejectionProblem(rejected, startedAt, time))];
+  const ofNode = [
+    ...failed(isSettled && keptSlot ? `it ${keptSlot.cause}` : worse),
+    ...failed(rejectionProblem(rejected, startedAt, time)),
+  ];
   return [...ofNode, ...testimonies];
 }
 

@@ -7,7 +7,7 @@ import { endOfDelay } from '../../node/load-balancers.js';
 import { isHealthyNode, startingTaint } from '../../node/taints.js';
 import { isReady } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
-import type { NodeFacts, RolloutNode, Standing } from '../node.js';
+import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
 import type { Pool, Removal } from '../types.js';
 
 export const hasSlot = ({ slots }: Pick<Pool, 'slots'>, { name }: NodeFacts): boolean => slots.has(name);
@@ -49,7 +49,7 @@ export function evictionStartOf(each: NodeFacts, time: number): number {
 const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
-function standingOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): Standing {
+function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): UpdateState {
   const { name, node, marks: found, phase } = each;
   if (each.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
@@ -66,5 +66,5 @@ function standingOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): Stan
 }
 
 /** Completes the facts that a driver has just read. It takes the object over. */
-export const withStanding = <F extends NodeFacts>(pool: Pick<Pool, 'slots' | 'record'>, facts: F): F & Standing =>
-  Object.assign(facts, standingOf(pool, facts));
+export const withUpdateState = <F extends NodeFacts>(pool: Pick<Pool, 'slots' | 'record'>, facts: F): F & UpdateState =>
+  Object.assign(facts, updateStateOf(pool, facts));

@@ -6,12 +6,12 @@ import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress, type Track } from '../record/progress.js';
-import type { Verdict } from '../outcome.js';
+import type { KeptSlot } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
 import { isFailing } from './failed-workloads.js';
 import { isActive, rejectionProblem, symptomOf } from './pods.js';
-import { checkedBack, heldBack, type Outcome, probesAfter, verdictAt } from './verdicts.js';
+import { checkedBack, heldBack, type Outcome, probesAfter, keptUntil } from './kept-slots.js';
 import type { Witnesses } from './witnesses.js';
 
 /** What the tracks may take of the 256 KiB that an object's annotations have. That is about 400 nodes. */
@@ -21,7 +21,7 @@ const maximumDown = 100;
 
 export interface Tracking {
   readonly tracks: ReadonlyMap<string, Track>;
-  readonly verdicts: ReadonlyMap<string, Verdict>;
+  readonly keptSlots: ReadonlyMap<string, KeptSlot>;
   readonly witnesses: Witnesses;
 }
 
@@ -31,13 +31,13 @@ const roleOf = ({ node }: RolloutNode) => ({ isControlPlane: isControlPlaneNode(
 /** Follows each node from its slot until it is back and no worse than before. */
 export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[], witnesses: Witnesses): Tracking {
   const tracks = new Map<string, Track>();
-  const verdicts = new Map<string, Verdict>();
+  const keptSlots = new Map<string, KeptSlot>();
   for (const before of [...stored, ...adopt(context, progress, stored)]) {
-    const [track, verdict] = follow(context, progress, before, witnesses);
+    const [track, keptSlot] = follow(context, progress, before, witnesses);
     if (track !== undefined) tracks.set(track.name, track);
-    if (verdict !== undefined) verdicts.set(before.name, verdict);
+    if (keptSlot !== undefined) keptSlots.set(before.name, keptSlot);
   }
-  return { tracks, verdicts, witnesses };
+  return { tracks, keptSlots, witnesses };
 }
 
 /** The track of a node that gets its slot. One that is still worse from an earlier update keeps the baseline from before that. */
@@ -117,8 +117,11 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   if (isCompared && worse.length > 0) {
     const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
     const lacks = `${worse.slice(0, 3).join(', ')}${others}`;
-    const [held, verdict] = heldBack(context, track, present, `is worse than before its update: ${lacks}`);
-    return [held, verdict.isStarting === true ? { ...verdict, cause: `is back from its update, and still starting: ${lacks}` } : verdict];
+    const [held, keptSlot] = heldBack(context, track, present, `is worse than before its update: ${lacks}`);
+    return [
+      held,
+      keptSlot.isStarting === true ? { ...keptSlot, cause: `is back from its update, and still starting: ${lacks}` } : keptSlot,
+    ];
   }
   if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
   const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
@@ -156,8 +159,8 @@ function followAbsent(context: StartContext, progress: RolloutProgress, track: T
   const end = track.hasFailed === true ? -Infinity : (deadline ?? Date.parse(since) + context.rules.recovery);
   const when = state === 'lost' ? 'during its update' : 'after its update, and was not known to be healthy';
   const cause = `disappeared ${when}${successor === undefined ? '' : ', and has registered again without proof of that update'}`;
-  const verdict = { ...verdictAt(context, 'NODE_LOST', cause, end), isAbsent: successor === undefined };
-  return [{ ...track, uid: successor === undefined ? track.uid : uidOf(successor), state, since, hasFailed: verdict.isFailed }, verdict];
+  const keptSlot = { ...keptUntil(context, 'NODE_LOST', cause, end), isAbsent: successor === undefined };
+  return [{ ...track, uid: successor === undefined ? track.uid : uidOf(successor), state, since, hasFailed: keptSlot.isFailed }, keptSlot];
 }
 
 /** Whether a node that was healthy when it was last seen counts as lost all the same. */
@@ -175,7 +178,7 @@ function isMissed(
   return others.length === 0 || others.some(({ state }) => state !== 'done');
 }
 
-export function verdictBlocker(name: string, { code, cause, until, isAbsent, isCheck, isStarting }: Verdict): Blocker<Verdict['code']> {
+export function keptSlotBlocker(name: string, { code, cause, until, isAbsent, isCheck, isStarting }: KeptSlot): Blocker<KeptSlot['code']> {
   if (isStarting === true) return blocked(code, `${name} ${cause}`, { shownAs: 'STARTING', help: `it has until ${until} for that`, until });
   if (until !== undefined)
     return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });

@@ -1,7 +1,7 @@
 import { amount, flag, list, map, object, scalar, type Shape, text } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
-import type { CheckResult, HookedNode } from '../gates/calls/types.js';
+import type { CheckResult, HookedNode } from './calls.js';
 import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
 import { oneOf, recent } from './shapes.js';
 import { type Trial, trialShape } from './trial.js';

@@ -17,8 +17,8 @@ import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
-import { isJustBack } from '../observe/verdicts.js';
-import { verdictBlocker } from '../observe/tracks.js';
+import { isJustBack } from '../observe/kept-slots.js';
+import { keptSlotBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
@@ -47,13 +47,13 @@ export function selectionStop(rollout: RolloutContext): { readonly code: Blocker
  * @param each undefined if the node does not exist
  */
 export function recordedReason(rollout: RolloutContext, starts: Starts | undefined, name: string, each?: RolloutNode): Blocker | undefined {
-  const verdict = starts?.verdicts.get(name);
-  const refused = each?.phase === 'Failed' || verdict !== undefined ? undefined : refusedWrites(unwritableNodes(rollout), name);
-  if (verdict !== undefined && (verdict.isFailed || !holdsSlot(each?.phase ?? 'Idle')) && !starts?.start.includes(name))
-    return verdictBlocker(name, verdict);
+  const keptSlot = starts?.keptSlots.get(name);
+  const refused = each?.phase === 'Failed' || keptSlot !== undefined ? undefined : refusedWrites(unwritableNodes(rollout), name);
+  if (keptSlot !== undefined && (keptSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) && !starts?.start.includes(name))
+    return keptSlotBlocker(name, keptSlot);
   const isJudged = each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
   // While nodes wait, their lines give the reason.
-  const isLast = isJudged && starts.verdicts.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
+  const isLast = isJudged && starts.keptSlots.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
   const isIll = each?.state === 'done' && starts?.blocker?.action?.node === name;
   const proof = (isLast || isIll) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
   return setAsideBlocker(rollout.setAside, name) ?? refused ?? proof;
@@ -103,12 +103,12 @@ const slotReason = (rollout: RolloutContext, each: RolloutNode, stop: Blocker | 
 function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const halt = poolBlocker(rollout, undefined);
   if (each.phase === 'Candidate') return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
-  const { start, verdicts, blocker } = rollout.starts();
+  const { start, keptSlots, blocker } = rollout.starts();
   if (halt !== undefined || start.includes(each.name)) return halt;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
-  const holders = [...new Set([...slotHolders(rollout), ...verdicts.keys(), ...start])].sort();
+  const holders = [...new Set([...slotHolders(rollout), ...keptSlots.keys(), ...start])].sort();
   if (holders.length < most) return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
-  const isMoving = verdicts.size === 0 && holders.length > 0 && rollout.nodes.every(({ state }) => state !== 'failed');
+  const isMoving = keptSlots.size === 0 && holders.length > 0 && rollout.nodes.every(({ state }) => state !== 'failed');
   const cause = `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`;
   return blocked('NO_FREE_SLOT', cause, { shownAs: isMoving ? 'QUEUED' : undefined });
 }

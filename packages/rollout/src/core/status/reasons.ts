@@ -13,7 +13,7 @@ import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
 import { startupAllowance } from '../observe/pods.js';
-import { isJustBack } from '../observe/verdicts.js';
+import { isJustBack } from '../observe/kept-slots.js';
 import { awaitedTrial } from '../steps/call-off.js';
 import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';

@@ -173,9 +173,9 @@ export const lastingSilence = ({ nodes, podsOn, now }: RolloutContext): readonly
   );
 
 /** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
-export function budgetWith(verdicts: Starts['verdicts'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {
-  const judged = nodes.filter(({ name, isGoing }) => !isGoing && verdicts.has(name));
-  const more = countOf(judged, (each) => each.isWorking) + Math.max(0, verdicts.size - judged.length - missingCount);
-  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !verdicts.has(name) && closedBy(node) !== undefined);
+export function budgetWith(keptSlots: Starts['keptSlots'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {
+  const judged = nodes.filter(({ name, isGoing }) => !isGoing && keptSlots.has(name));
+  const more = countOf(judged, (each) => each.isWorking) + Math.max(0, keptSlots.size - judged.length - missingCount);
+  const closed = countOf(nodes, ({ name, node, isWorking }) => isWorking && !keptSlots.has(name) && closedBy(node) !== undefined);
   return { ...limit, selected: limit.selected + closed, down: limit.down + more, free: Math.max(0, limit.free - more - closed) };
 }

@@ -108,13 +108,13 @@ function asStuck(blocker: Blocker): Blocker {
 }
 
 function withStates({ setAside }: RolloutContext, { lines, starts, starting = [] }: StatusInput): readonly Line[] {
-  if (setAside.size + starting.length + (starts?.verdicts.size ?? 0) === 0) return lines;
+  if (setAside.size + starting.length + (starts?.keptSlots.size ?? 0) === 0) return lines;
   const granted = new Set(starting);
   return lines.map((line) => {
-    const verdict = starts?.verdicts.get(line.name);
+    const keptSlot = starts?.keptSlots.get(line.name);
     if (granted.has(line.name)) return { ...line, state: 'updating', isStarting: true };
     if (line.state !== 'done' && isLeftOut(setAside, line.name)) return { ...line, state: 'waiting' };
-    return verdict === undefined ? line : { ...line, state: verdict.isFailed ? 'failed' : 'updating' };
+    return keptSlot === undefined ? line : { ...line, state: keptSlot.isFailed ? 'failed' : 'updating' };
   });
 }
 

@@ -9,7 +9,7 @@ import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { verdictBlocker } from '../observe/tracks.js';
+import { keptSlotBlocker } from '../observe/tracks.js';
 import type { Activity } from '../record/stall.js';
 import type { Starts } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
@@ -38,9 +38,9 @@ export function lineOf(member: RolloutNode, reason: () => Blocker, doubt?: Block
 
 /** The nodes that keep a slot although they are not among `lines`. */
 export const lostLines = (starts: Starts | undefined, lines: readonly Pick<Line, 'name'>[]): readonly Line[] =>
-  [...(starts?.verdicts ?? [])]
+  [...(starts?.keptSlots ?? [])]
     .filter(([name]) => !lines.some((line) => line.name === name))
-    .map(([name, verdict]) => ({ name, phase: 'Idle', state: 'updating', reason: () => verdictBlocker(name, verdict) }));
+    .map(([name, keptSlot]) => ({ name, phase: 'Idle', state: 'updating', reason: () => keptSlotBlocker(name, keptSlot) }));
 
 /** What a driver knows beyond the core. */
 export interface StatusInput {

@@ -8,7 +8,7 @@ import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { annotateNode, type Write } from '../../objects/write.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
-import { answerLifetime } from '../gates/calls/checks.js';
+import { answerLifetime } from '../calls/checks.js';
 import { controlPlaneBlocker } from '../gates/candidates.js';
 import { winsTie } from '../gates/control-plane.js';
 import { neighbourBlocker } from '../gates/neighbours.js';
@@ -18,7 +18,7 @@ import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { verdictBlocker } from '../observe/tracks.js';
+import { keptSlotBlocker } from '../observe/tracks.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
 import type { Starts } from '../outcome.js';
@@ -43,7 +43,7 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
   readonly selected: PoolRecord['selected'];
   readonly progress: RolloutProgress | undefined;
   readonly grants: readonly Grant<N>[];
-  /** Verdicts that become failures with this record. */
+  /** Kept slots that become failures with this record. */
   readonly failures: readonly string[];
   readonly reliesOn: readonly string[];
 }
@@ -167,8 +167,8 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
 /** The claim may still be on its way from a former leader. Any write to the node makes it fail. */
 const closeSlot = (node: Node, slot: Slot): Write => annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
 
-function newFailures({ record }: Pool, { verdicts }: Starts): readonly string[] {
+function newFailures({ record }: Pool, { keptSlots }: Starts): readonly string[] {
   const known = new Set(record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name));
-  const failed = [...verdicts].filter(([name, { isFailed }]) => isFailed && !known.has(name));
-  return failed.slice(0, 3).map(([name, verdict]) => verdictBlocker(name, verdict).detail);
+  const failed = [...keptSlots].filter(([name, { isFailed }]) => isFailed && !known.has(name));
+  return failed.slice(0, 3).map(([name, keptSlot]) => keptSlotBlocker(name, keptSlot).detail);
 }

@@ -11,7 +11,7 @@ import { factShapes } from '../../objects/shapes.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
-import type { Standing } from '../../core/node.js';
+import type { UpdateState } from '../../core/node.js';
 import { removalOfLeaving } from '../../core/observe/nodes.js';
 import { parseProgress, type RolloutProgress } from '../../core/record/progress.js';
 import { readStall } from '../../core/record/stall.js';
@@ -22,7 +22,7 @@ import { failureOf, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.
 import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
-export type ConductedNode = ObservedNode & Standing;
+export type ConductedNode = ObservedNode & UpdateState;
 
 export type ConductorRollout = RolloutContext<ConductedNode>;
 
@@ -135,7 +135,7 @@ function gateProgress(before: ConductorRecord, { record, byName }: ConductorView
 
 function conductedNodes(view: ConductorView): readonly ConductedNode[] {
   const ends = new Map(view.record?.finished.map((update) => [update.node, { startedAt: update.startedAt, endedAt: endOf(update) }]));
-  function standingOf(seen: ObservedNode): Standing {
+  function updateStateOf(seen: ObservedNode): UpdateState {
     const { node, name, step } = seen;
     const slot = view.started.get(name);
     const isReturning = slot !== undefined && step === undefined && hasSucceeded(slot, seen) && node.spec?.unschedulable !== true;
@@ -148,7 +148,7 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
     const isOfThisRollout = ends.has(name) && !seen.isBeingRemoved;
     return { state: 'done', ...ends.get(name), hasSuccess: seen.success !== undefined, isOfThisRollout };
   }
-  return view.nodes.map((seen) => Object.assign({ ...seen, isWorking: !takesSlot(view, seen) }, standingOf(seen)));
+  return view.nodes.map((seen) => Object.assign({ ...seen, isWorking: !takesSlot(view, seen) }, updateStateOf(seen)));
 }
 
 const longestReturnMilliseconds = 10 * 60_000;

@@ -4,7 +4,7 @@ import { podsToDrain } from '../../drain/pods.js';
 import { closedBy } from '../../node/closed.js';
 import type { PoolNode } from '../../node/pool-node.js';
 import { policyWarnings, type PoolPolicy } from '../../policy/policy.js';
-import type { CheckResult } from '../../core/gates/calls/types.js';
+import type { CheckResult } from '../../core/record/calls.js';
 import { isAsked } from '../../core/gates/staging.js';
 import { parseProgress } from '../../core/record/progress.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
@@ -22,7 +22,7 @@ import type { PoolStatus } from '../../core/status/status.js';
 import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../core/status/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
-import { hasVerdict, isOutdated, isTimedOut, judgeConducted, type ReasonContext, reasonContext, reasonOf } from './reasons.js';
+import { keepsSlot, isOutdated, isTimedOut, judgeConducted, type ReasonContext, reasonContext, reasonOf } from './reasons.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
 
@@ -90,7 +90,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const context = { ...reasonContext(rollout, plan?.nodes ?? [], blocker), isRolling };
   const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
   const names = members.map(({ name }) => name);
-  const judged = plan?.nodes.filter(hasVerdict) ?? [];
+  const judged = plan?.nodes.filter(keepsSlot) ?? [];
   const evidence = evidenceOf(cluster);
   const nodes = [
     ...members.map((member) => memberReport(member, isInPlace, context, evidence)),

@@ -1,9 +1,8 @@
 import type { Node } from '@gardener-inplace/api';
 import type { Phase } from '@gardener-inplace/node-state';
 import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
-import { whyBeingRemoved } from '../../node/taints.js';
+import { outageOf, whyBeingRemoved } from '../../node/taints.js';
 import { isTerminating } from '../../objects/helpers.js';
-import { outageOf } from '../../core/gates/limit.js';
 import type { NodeFacts } from '../../core/node.js';
 
 /** What a node's own labels, conditions and taints say about its update. */

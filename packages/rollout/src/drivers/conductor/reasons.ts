@@ -11,7 +11,7 @@ import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.
 import { lazy, podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { isJustBack } from '../../core/observe/verdicts.js';
+import { isJustBack } from '../../core/observe/kept-slots.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
 import { awaitsItsTurn, inTurn } from '../../core/status/budget-turns.js';
 import { deadlineOf, drainReason, notReadyReason, updateReason, waitReason } from '../../core/status/reasons.js';
@@ -40,14 +40,14 @@ export interface ReasonContext {
   readonly now: string;
 }
 
-export const hasVerdict = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
+export const keepsSlot = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
   blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
 
 /** What a node is waiting for, as far as the nodes show it. */
 export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
   const conducted = context.conducted.get(member.name);
-  const judged = hasVerdict(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
+  const judged = keepsSlot(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
   const recorded =
     setAsideBlocker(context.setAside, member.name) ??
     judged ??

@@ -5,7 +5,7 @@ import { nodeBlocker } from '../../core/gates/candidates.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { verdictBlocker } from '../../core/observe/tracks.js';
+import { keptSlotBlocker } from '../../core/observe/tracks.js';
 import { evidenceOf, quoted } from '../../core/status/evidence.js';
 import { drainOf } from '../../core/steps/drain.js';
 import { asConducted, type ConductorRollout } from './driver.js';
@@ -25,7 +25,7 @@ export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): re
       return [each.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
     }),
   );
-  for (const [name, { code, cause, isFailed }] of gate.verdicts) {
+  for (const [name, { code, cause, isFailed }] of gate.keptSlots) {
     const state = isFailed ? 'failed' : code === 'NODE_WORSE' ? 'returning' : 'updating';
     nodes.set(name, {
       name,
@@ -33,7 +33,7 @@ export function nodeStatuses(view: ConductorView, rollout: ConductorRollout): re
       state,
       isAway: true,
       detail: `it ${cause}`,
-      blocker: verdictBlocker(name, gate.verdicts.get(name)!),
+      blocker: keptSlotBlocker(name, gate.keptSlots.get(name)!),
     });
   }
   for (const name of closedNames(gate.progress, now)) nodes.set(name, { ...nodes.get(name)!, isAway: true });

@@ -3,7 +3,7 @@ import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import type { Blocker } from '../../objects/blocker.js';
 import type { Write } from '../../objects/write.js';
-import type { Call, CallAnswer } from '../../core/gates/calls/types.js';
+import type { Call, CallAnswer } from '../../core/record/calls.js';
 import type { PoolWarning } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import type { BlockerOfPolicy } from '../../core/outcome.js';

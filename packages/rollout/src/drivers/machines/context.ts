@@ -3,7 +3,7 @@ import type { NodeMarks } from '@gardener-inplace/node-state';
 import { lastUpdateTimes } from '../../node/history.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { RolloutNode } from '../../core/node.js';
-import { withStanding } from '../../core/observe/nodes.js';
+import { withUpdateState } from '../../core/observe/nodes.js';
 import type { UpdateContext } from '../../core/steps/driver.js';
 import { isLeaving, isWorking } from './budget.js';
 import type { Preservation } from './preservation.js';
@@ -40,7 +40,7 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
   const { node, state, machine, deployment, phase, isUpdated, isGoing, isAvailable } = member;
   if (node === undefined || state === undefined) return undefined;
   const { spec } = deployment.object;
-  return withStanding(view, {
+  return withUpdateState(view, {
     member,
     name: nameOf(node),
     node,

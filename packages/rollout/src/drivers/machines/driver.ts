@@ -1,6 +1,6 @@
 import { type MachineSet, marks } from '@gardener-inplace/api';
 import { data, decodeNode } from '@gardener-inplace/node-state/internal';
-import { whyBeingRemoved } from '../../node/taints.js';
+import { outageOf, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, lazy, listed, nameOf, own } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
@@ -8,7 +8,7 @@ import { timeoutOf } from '../../objects/time.js';
 import { refuseStayingPods } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
-import { notBack, outageOf } from '../../core/gates/limit.js';
+import { notBack } from '../../core/gates/limit.js';
 import { removalOfLeaving } from '../../core/observe/nodes.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';

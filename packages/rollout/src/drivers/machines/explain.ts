@@ -4,9 +4,9 @@ import { type Blocker, withFacts } from '../../objects/blocker.js';
 import { countOf, nameOf } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import type { CheckResult } from '../../core/gates/calls/types.js';
+import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
-import { verdictBlocker } from '../../core/observe/tracks.js';
+import { keptSlotBlocker } from '../../core/observe/tracks.js';
 import { type Evidence, evidenceOf, quoted } from '../../core/status/evidence.js';
 import { notesOn, selectionStop } from '../../core/status/explain.js';
 import { absentNodeReport, budgetWith, type NodeReport, nodeReport, type PoolWarning, setAsideWarnings } from '../../core/status/report.js';
@@ -66,7 +66,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
-  const verdicts: Starts['verdicts'] = starts?.verdicts ?? new Map();
+  const keptSlots: Starts['keptSlots'] = starts?.keptSlots ?? new Map();
   // The machine of a node that is gone for good may stay.
   const isOver = ({ node, isUpdated, phase }: Member): boolean => node === undefined || (isUpdated && phase === 'Idle');
   const shown = view.members.map(nodeNameOf);
@@ -75,8 +75,8 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { status, reasonOf } = judgeMachines(context);
   const poolStatus = status();
   return {
-    budget: budgetWith(verdicts, context),
-    updated: countOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !verdicts.has(nodeNameOf(member))),
+    budget: budgetWith(keptSlots, context),
+    updated: countOf(view.members, (member) => member.isUpdated && !member.holdsSlot && !keptSlots.has(nodeNameOf(member))),
     failed: poolStatus.counts.failed,
     isComplete: poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
     poolStatus,
@@ -89,10 +89,10 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
       ...setAsideWarnings(context.setAside, shown),
     ],
     nodes: [
-      ...view.members.map((member) => memberReport(member, context, evidence, reasonOf(member), verdicts.has(nodeNameOf(member)))),
-      ...[...verdicts]
+      ...view.members.map((member) => memberReport(member, context, evidence, reasonOf(member), keptSlots.has(nodeNameOf(member)))),
+      ...[...keptSlots]
         .filter(([name]) => !shown.includes(name))
-        .map(([name, verdict]) => absentNodeReport(name, verdictBlocker(name, verdict))),
+        .map(([name, keptSlot]) => absentNodeReport(name, keptSlotBlocker(name, keptSlot))),
     ].sort((a, b) => (a.node === b.node ? 0 : a.node < b.node ? -1 : 1)),
     next: decisionsOf(context).map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
     unreadable: view.unreadable,
@@ -122,13 +122,13 @@ function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolRepo
   );
 }
 
-function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, hasVerdict: boolean): NodeReport {
+function memberReport(member: Member, context: StepContext, evidence: Evidence, reason: Blocker, keepsSlot: boolean): NodeReport {
   const { machine, phase } = member;
   const each = context.nodeOf(member);
   // A missing node may be there under another name.
   const absent = { metadata: { name: nodeNameOf(member) }, spec: { providerID: machine.spec.providerID ?? '' } };
   const blocker = withFacts(reason, [...lastOperation(member, reason), ...(each === undefined ? evidence.about({ node: absent }) : [])]);
-  const facts = { machine: nameOf(machine), phase, isUpdated: member.isUpdated && !hasVerdict, blocker };
+  const facts = { machine: nameOf(machine), phase, isUpdated: member.isUpdated && !keepsSlot, blocker };
   if (each === undefined)
     return { ...absentNodeReport('', blocker), ...facts, ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }) };
   const {

@@ -3,7 +3,7 @@ import type { DrainPlan } from '../../drain/plan.js';
 import type { Decision } from '../../objects/write.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { compatible, requeueDelay } from '../../core/create.js';
-import type { Call } from '../../core/gates/calls/types.js';
+import type { Call } from '../../core/record/calls.js';
 import { planCandidates } from '../../core/steps/candidates.js';
 import { planOpenings } from '../../core/steps/closing.js';
 import { drainOf } from '../../core/steps/drain.js';

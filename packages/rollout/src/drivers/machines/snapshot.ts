@@ -15,7 +15,7 @@ import type { EvictionAnswer } from '../../drain/plan.js';
 import type { Heartbeats } from '../../node/heartbeats.js';
 import { inOrder, readList, type Unreadable } from '../../objects/read.js';
 import { factShapes } from '../../objects/shapes.js';
-import type { CallAnswer } from '../../core/gates/calls/types.js';
+import type { CallAnswer } from '../../core/record/calls.js';
 
 /** The objects of one pool. They may come from a cache, because every write has a precondition. */
 export interface PoolSnapshot {

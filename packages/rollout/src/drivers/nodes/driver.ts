@@ -7,15 +7,15 @@ import { indexPods } from '../../drain/disruptions.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { poolNodeOf } from '../../node/pool-node.js';
-import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { outageOf, startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
-import { limitOfPolicy, outageOf, useOfLimit } from '../../core/gates/limit.js';
+import { limitOfPolicy, useOfLimit } from '../../core/gates/limit.js';
 import type { NodeFacts, RolloutNode } from '../../core/node.js';
-import { hasSlot, removalOfLeaving, withStanding } from '../../core/observe/nodes.js';
+import { hasSlot, removalOfLeaving, withUpdateState } from '../../core/observe/nodes.js';
 import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
 import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../core/record/record.js';
 import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
@@ -113,7 +113,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   for (const name of overlay?.lost ?? []) slots.delete(name);
   const nodes = states
     .map((state) => rolloutNodeOf(state, slots, options))
-    .map((each) => withStanding({ slots, record }, overlay?.node(each) ?? each));
+    .map((each) => withUpdateState({ slots, record }, overlay?.node(each) ?? each));
   const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
   const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords, otherNodes: snapshot.otherNodes && [] };
@@ -189,7 +189,7 @@ const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Fai
 const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
 
 /** Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node would be drained. */
-function callerVerdict(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
+function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
   if (isUpdated === undefined) return undefined;
   const answer: unknown = isUpdated(node) ?? false;
   if (typeof answer !== 'boolean') throw new TypeError('planNodes: "isUpdated" must return a boolean, and must not be async.');
@@ -214,7 +214,7 @@ function rolloutNodeOf(
     marks: found,
     phase,
     target,
-    isUpdated: !hasToReport && (callerVerdict(node, options) ?? isNoted),
+    isUpdated: !hasToReport && (callerAnswer(node, options) ?? isNoted),
     selection: 'ours',
     isOverdue: false,
     isPaused: false,
@@ -232,7 +232,7 @@ function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy, lef
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
   const leaving = countOf(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
   return useOfLimit({
-    // A lost node keeps its slot by a verdict, which the core counts.
+    // A lost node keeps its slot, which the core counts.
     replicas: size + leaving,
     maxUnavailable: limitOfPolicy(policy, size),
     available: countOf(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
@@ -248,7 +248,7 @@ function judgeSuccess({ node, target, marks: { attempt, claim, ready } }: Rollou
   // Not by its time: the agent's clock may be behind.
   const isNamed = attempt?.ended !== undefined && attempt.target === claimed;
   if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
-  if (callerVerdict(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
+  if (callerAnswer(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
   // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.
   return { is: isNamed || ready ? 'unconfirmed' : 'for another target' };
 }

@@ -10,7 +10,7 @@ import { withStop } from '../../core/forecast/gates.js';
 import { forecastInput } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../core/forecast/types.js';
-import { withStanding } from '../../core/observe/nodes.js';
+import { withUpdateState } from '../../core/observe/nodes.js';
 import { planInPlacePool } from './plan-pool.js';
 import { rolloutOfInPlacePool } from './pool.js';
 import type { InPlacePoolSnapshot } from './types.js';
@@ -38,7 +38,7 @@ export function forecastInPlacePool(given: InPlacePoolSnapshot, assumptions: Rol
   const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
   // A node without an answer is left out of the round, but the forecast has to name it.
   const input = forecastInput(
-    { ...rollout, nodes: rollout.nodes.map((each) => withStanding(rollout, { ...each, isLeaving: false })) },
+    { ...rollout, nodes: rollout.nodes.map((each) => withUpdateState(rollout, { ...each, isLeaving: false })) },
     ({ name, phase }) => {
       const obstacle = holdsSlot(phase) ? undefined : unknown(name);
       return obstacle === undefined ? {} : { state: 'waiting', obstacle };

@@ -8,7 +8,7 @@ import { blocked, needsPerson } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { compatible } from '../../core/create.js';
-import type { Call } from '../../core/gates/calls/types.js';
+import type { Call } from '../../core/record/calls.js';
 import { needsSlot } from '../../core/observe/nodes.js';
 import { budgetWith } from '../../core/status/report.js';
 import { poolVersions } from '../../core/status/versions.js';
@@ -95,7 +95,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
     },
     checks: found.record?.progress?.checks,
     get budget() {
-      return budgetWith(rollout.starts().verdicts, rollout);
+      return budgetWith(rollout.starts().keptSlots, rollout);
     },
     get versions() {
       const done = new Set(poolStatus.nodes.flatMap((each) => (each.state === 'done' ? each.name : [])));

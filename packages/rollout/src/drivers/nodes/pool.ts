@@ -21,7 +21,7 @@ import { reasons, recordUnreadable } from '../../objects/reasons.js';
 import { checkPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
-import type { Gate } from '../../core/gates/gate.js';
+import type { Gate } from '../../core/gate.js';
 import type { NodeFacts } from '../../core/node.js';
 import { isLeftOut, isNamesake } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';

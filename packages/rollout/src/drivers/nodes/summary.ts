@@ -80,7 +80,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     const evidence = evidenceOf(rollout.cluster);
     const reports = lines.map(({ name, phase, reason, member, doubt }) => {
       const [notes, pods] = member ? [notesOn(rollout, member), podsOn(name)] : [[], []];
-      const isUpdated = member?.isUpdated === true && phase === 'Idle' && !starts.verdicts.has(name) && doubt === undefined;
+      const isUpdated = member?.isUpdated === true && phase === 'Idle' && !starts.keptSlots.has(name) && doubt === undefined;
       const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
       return nodeReport(node, { machine: '', phase, isUpdated, blocker: reason(), notes, pods }, member && evidence);
     });

@@ -9,7 +9,7 @@ import { assume, type Assumed, type RolloutAssumptions } from '../../../src/core
 import { ForecastRecorder, nextChance } from '../../../src/core/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/core/forecast/types.js';
 import { nodeInState } from '../../../src/core/node.js';
-import { verdictBlocker } from '../../../src/core/observe/tracks.js';
+import { keptSlotBlocker } from '../../../src/core/observe/tracks.js';
 import { minReadyWaits } from '../../../src/core/gates/limit.js';
 import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';
 import { contextOf } from '../../../src/drivers/machines/driver.js';
@@ -32,12 +32,12 @@ export function replay(start: SnapshotInput, policy: PoolPolicy, assumptions: In
   const final = contextOf(last, resolved, now);
   const known = new Set(view.snapshot.nodes.map(nameOf));
   const reasons = new Map(explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]));
-  const verdicts = [...final.starts().verdicts];
+  const keptSlots = [...final.starts().keptSlots];
   const nodes = final.nodes.filter(({ node, state }) => state !== 'leaving' && known.has(nameOf(node)));
-  const lost = verdicts.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
+  const lost = keptSlots.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
   const forecast = recorder.forecast({
     nodes: [...nodes, ...lost.map(([name]) => nodeInState({ metadata: { name } }, 'failed'))],
-    failures: new Map(verdicts.map(([name, verdict]) => [name, verdictBlocker(name, verdict)])),
+    failures: new Map(keptSlots.map(([name, keptSlot]) => [name, keptSlotBlocker(name, keptSlot)])),
     limit: maxUnavailableOf(view, resolved),
     shootInfo: view.snapshot.shootInfo,
     whyLeft: (node) => reasons.get(node),

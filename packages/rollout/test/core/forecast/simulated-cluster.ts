@@ -87,7 +87,7 @@ export function awaitsAgent(node: Node): boolean {
 /** Removes what would pass by itself in a cluster: restarts, terminating pods, attached volumes, budgets used up by this rollout. */
 function optimistic({ view, starts }: StepContext): PoolSnapshot {
   const { snapshot, members, record, holder } = view;
-  const hasFailed = (name = ''): boolean => record?.progress !== undefined && starts().verdicts.get(name)?.isFailed === true;
+  const hasFailed = (name = ''): boolean => record?.progress !== undefined && starts().keptSlots.get(name)?.isFailed === true;
   // Without a baseline, a node that is worse than before recovers.
   const tracked = record?.progress?.tracked?.map((track) => (hasFailed(track.name) ? track : { ...track, baseline: undefined }));
   const recorded = record?.progress && { [marks.poolRecord]: formatRecord({ ...record, progress: { ...record.progress, tracked } }) };

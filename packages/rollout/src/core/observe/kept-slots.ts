@@ -2,15 +2,15 @@
 import { successTime } from '../../node/history.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
-import { failureText, firstUnpassed, type Probe, probesOf } from '../gates/calls/checks.js';
-import { awaitedHook } from '../gates/calls/hooks.js';
+import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/checks.js';
+import { awaitedHook } from '../calls/hooks.js';
 import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
-import type { Verdict } from '../outcome.js';
+import type { KeptSlot } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { startupAllowance } from './pods.js';
 
-export type Outcome = readonly [track?: Track, verdict?: Verdict];
+export type Outcome = readonly [track?: Track, keptSlot?: KeptSlot];
 
 /** Whether the node reported its success so recently that its kubelet, devices and own pods may still be starting. */
 export function isJustBack({ marks: found }: Pick<RolloutNode, 'marks'>, time: number): boolean {
@@ -37,10 +37,10 @@ export function checkedBack(context: StartContext, track: Track, present: Track)
   const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
   // Any other failure is over. The hooks have to learn that, because a check may wait for what they undo.
   const from = track.hasFailed === true && track.hasFailedCheck !== true ? present : track;
-  const [held, verdict] = heldBack(context, from, present, cause, isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute);
+  const [held, keptSlot] = heldBack(context, from, present, cause, isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute);
   return [
-    { ...held, hasFailedCheck: verdict.isFailed },
-    { ...verdict, isCheck: true },
+    { ...held, hasFailedCheck: keptSlot.isFailed },
+    { ...keptSlot, isCheck: true },
   ];
 }
 
@@ -58,11 +58,11 @@ export function heldBack(
     present.hasFailed === true || (state === 'worse' && hasFailed === true)
       ? -Infinity
       : Math.max(earliest, Date.parse(since) + context.rules.recovery);
-  const verdict = verdictAt(context, 'NODE_WORSE', cause, end);
+  const keptSlot = keptUntil(context, 'NODE_WORSE', cause, end);
   const found = context.nodeNamed(present.name);
-  const isStarting = !verdict.isFailed && found !== undefined && isJustBack(found, context.time);
-  return [{ ...present, state: 'worse', since, hasFailed: verdict.isFailed }, isStarting ? { ...verdict, isStarting } : verdict];
+  const isStarting = !keptSlot.isFailed && found !== undefined && isJustBack(found, context.time);
+  return [{ ...present, state: 'worse', since, hasFailed: keptSlot.isFailed }, isStarting ? { ...keptSlot, isStarting } : keptSlot];
 }
 
-export const verdictAt = ({ time }: StartContext, code: Verdict['code'], cause: string, end: number): Verdict =>
+export const keptUntil = ({ time }: StartContext, code: KeptSlot['code'], cause: string, end: number): KeptSlot =>
   time >= end ? { code, cause, isFailed: true } : { code, cause, isFailed: false, until: timestamp(end) };

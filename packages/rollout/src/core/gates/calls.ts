@@ -1,17 +1,17 @@
 // The last gate before a node starts: checks pass → the due hooks are stored → they succeed → the node starts.
-import { blocked } from '../../../objects/blocker.js';
-import { listed } from '../../../objects/helpers.js';
-import { isCallable, timeoutOfAction } from '../../../policy/actions.js';
-import type { PoolPolicy } from '../../../policy/policy.js';
-import type { Observation } from '../../observe/observe.js';
-import { canaryProbes } from '../../observe/soak.js';
-import { probesAfter } from '../../observe/verdicts.js';
-import type { RolloutProgress } from '../../record/progress.js';
-import type { BlockerOfPolicy } from '../../outcome.js';
-import type { StartContext } from '../../types.js';
-import { checkBlocker, firstUnpassed, type Probe, probesOf, resultsOf } from './checks.js';
-import { followHooks, hookBlocker, hookCall, isAnnounced, nextHooked } from './hooks.js';
-import type { Call } from './types.js';
+import { blocked } from '../../objects/blocker.js';
+import { listed } from '../../objects/helpers.js';
+import { isCallable, timeoutOfAction } from '../../policy/actions.js';
+import type { PoolPolicy } from '../../policy/policy.js';
+import type { Observation } from '../observation.js';
+import { canaryProbes } from '../proof/soak.js';
+import { probesAfter } from '../observe/kept-slots.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { BlockerOfPolicy } from '../outcome.js';
+import type { StartContext } from '../types.js';
+import { checkBlocker, firstUnpassed, type Probe, probesOf, resultsOf } from '../calls/checks.js';
+import { followHooks, hookBlocker, hookCall, isAnnounced, nextHooked } from '../calls/hooks.js';
+import type { Call } from '../record/calls.js';
 
 export interface CallGate {
   /** Those of the next nodes that may start now. */
@@ -27,13 +27,13 @@ export interface CallGate {
 /** @param next the nodes that every other gate lets start */
 export function decideCalls(given: StartContext, seen: Observation, next: readonly string[]): CallGate {
   if (!given.rules.hasCalls) return { start: next, calls: [], stored: { checks: undefined, hooks: undefined } };
-  const { context, verdicts, tracks, progress } = seen;
-  const facts = { given, context, verdicts };
+  const { context, keptSlots, tracks, progress } = seen;
+  const facts = { given, context, keptSlots };
   const announced = next.filter((name) => isAnnounced(given, name));
   const overdue = nextHooked(followHooks(facts, announced).filter(({ node }) => !announced.includes(node)));
 
   const ofCanaries = canaryProbes(context, progress, seen);
-  const ofReturned = [...verdicts].flatMap(([name, { isCheck }]) => (isCheck ? probesAfter(context, tracks.get(name)!) : []));
+  const ofReturned = [...keptSlots].flatMap(([name, { isCheck }]) => (isCheck ? probesAfter(context, tracks.get(name)!) : []));
   // An answer from before the last node returned, or before its hooks ran, is about another cluster.
   const before = overdue === undefined ? next.map((name) => probesOf(context, 'before', name, progress.lastEndedAt)) : [];
   const obstacles = new Map(before.map((probes, index) => [next[index]!, firstUnpassed([...probes, ...ofCanaries])]));
@@ -56,7 +56,7 @@ export function decideCalls(given: StartContext, seen: Observation, next: readon
   const byHook = hooked && hookBlocker(hooked);
   const obstacle = firstUnpassed([...obstacles.values()].flatMap((probe) => probe ?? []));
   // A node that failed by a check is asked again before a run ends over it.
-  const unasked = given.answers && ofReturned.find(({ node, isFresh }) => !isFresh && verdicts.get(node)!.isFailed);
+  const unasked = given.answers && ofReturned.find(({ node, isFresh }) => !isFresh && keptSlots.get(node)!.isFailed);
   const calls = [...probes.map((probe) => checkCall(given, progress, probe)), hookCall(facts, hooks) ?? []].flat();
   return {
     start,

@@ -1,16 +1,16 @@
-import { blocked, type Blocker } from '../../../objects/blocker.js';
-import { nameOf, own } from '../../../objects/helpers.js';
-import { actionsAt, type Moment, timeoutOfAction } from '../../../policy/actions.js';
-import type { Verdict } from '../../outcome.js';
-import type { StartContext } from '../../types.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { nameOf, own } from '../../objects/helpers.js';
+import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
+import type { KeptSlot } from '../outcome.js';
+import type { StartContext } from '../types.js';
 import { detailOf } from './checks.js';
-import type { Call, HookedNode } from './types.js';
+import type { Call, HookedNode } from '../record/calls.js';
 
-/** The pool as the driver sees it, and with its verdicts. */
+/** The pool as the driver sees it, and with the slots that nodes keep. */
 export interface HookFacts {
   readonly given: StartContext;
   readonly context: StartContext;
-  readonly verdicts: ReadonlyMap<string, Verdict>;
+  readonly keptSlots: ReadonlyMap<string, KeptSlot>;
 }
 
 type HookEvent = HookedNode['event'];
@@ -56,12 +56,12 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
   });
 }
 
-function eventOf({ given, context, verdicts }: HookFacts, node: string, told: HookEvent | undefined): HookEvent | undefined {
-  const [found, verdict] = [context.nodeNamed(node), verdicts.get(node)];
+function eventOf({ given, context, keptSlots }: HookFacts, node: string, told: HookEvent | undefined): HookEvent | undefined {
+  const [found, keptSlot] = [context.nodeNamed(node), keptSlots.get(node)];
   if (found?.state === 'failed') return 'failed';
   // It has not ended: it may recover or fail.
-  if (verdict !== undefined && verdict.isCheck !== true) return told;
-  if (verdict === undefined && (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))) return 'before';
+  if (keptSlot !== undefined && keptSlot.isCheck !== true) return told;
+  if (keptSlot === undefined && (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))) return 'before';
   if (told === undefined || isFinal(told)) return told;
   return found?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true ? 'updated' : 'cancelled';
 }
@@ -85,7 +85,7 @@ export function hookBlocker({ node, event, due: [name], failure }: HookedNode): 
 }
 
 /** Undefined until the record says that the call is due: after a crash, the next run has to know that it may have been made. */
-export function hookCall({ given, context, verdicts }: HookFacts, entries: readonly HookedNode[]): Call | undefined {
+export function hookCall({ given, context, keptSlots }: HookFacts, entries: readonly HookedNode[]): Call | undefined {
   const entry = nextHooked(entries);
   if (entry === undefined || !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry))) return undefined;
   const { node, target, event, due } = entry;
@@ -93,7 +93,7 @@ export function hookCall({ given, context, verdicts }: HookFacts, entries: reado
   // A node that only its checks hold back is not away. They may be waiting for this very hook.
   const isAway = (other: HookedNode): boolean =>
     other.event === 'failed'
-      ? verdicts.get(other.node)?.isCheck !== true
+      ? keptSlots.get(other.node)?.isCheck !== true
       : other.event === 'before' && (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
   return {
     ...{ id: idOf(entry), kind: 'hook', name: action.name, when: momentOf(event), node, target, action },

@@ -1,7 +1,7 @@
 // What a gate is, and how a list of them is applied.
 import { isRecord, type Node, type Pod, requireTimestamp } from '@gardener-inplace/api';
-import { type Blocker, blockerOf, type Cause } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
+import { type Blocker, blockerOf, type Cause } from '../objects/blocker.js';
+import { nameOf } from '../objects/helpers.js';
 
 /** What a gate knows beside the node. To check something outside the cluster, fetch it first and let the gate read the answer. */
 export interface GateFacts {

@@ -1,9 +1,9 @@
-import { blocked, type Blocker } from '../../../objects/blocker.js';
-import { own } from '../../../objects/helpers.js';
-import { actionsAt, type Moment, timeoutOfAction } from '../../../policy/actions.js';
-import type { Check } from '../../../policy/values.js';
-import type { StartContext } from '../../types.js';
-import type { CallAnswer, CheckResult } from './types.js';
+import { blocked, type Blocker } from '../../objects/blocker.js';
+import { own } from '../../objects/helpers.js';
+import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
+import type { Check } from '../../policy/values.js';
+import type { StartContext } from '../types.js';
+import type { CallAnswer, CheckResult } from '../record/calls.js';
 
 /** One check for one node, and what is known about it. */
 export interface Probe {

@@ -3,21 +3,21 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { podsToDrain } from '../../drain/pods.js';
+import { outageOf } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
-import { outageOf } from '../gates/limit.js';
 import { mayBeCalledOff } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
-import type { Health } from './illness.js';
-import { drainStartOf, evictionStartOf } from './nodes.js';
-import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from './pods.js';
-import type { Tracking } from './tracks.js';
-import { belongsToNode, type Finding, witnessKey } from './witnesses.js';
-import { isPodOf, type NamedWorkload, namedWorkloadOf } from './workload-names.js';
+import type { Health } from '../observe/illness.js';
+import { drainStartOf, evictionStartOf } from '../observe/nodes.js';
+import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from '../observe/pods.js';
+import type { Tracking } from '../observe/tracks.js';
+import { belongsToNode, type Finding, witnessKey } from '../observe/witnesses.js';
+import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
 
 /** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */
 const calmMilliseconds = 15_000;
@@ -66,19 +66,19 @@ export function dueTrial(context: StartContext, { trial, canaries }: RolloutProg
 
 /** The same for a trial that gives its node back. A person who has cordoned an updated node wants the pods to stay where they are. */
 export function dueRetrial(context: StartContext, progress: RolloutProgress, seen: Tracking & Health) {
-  const { standing, updated } = seen;
+  const { verdicts, updated } = seen;
   const isFree = context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
   if (!isFree || updated.length === 0 || updated.some(({ marks }) => marks.cordoned)) return undefined;
-  const wanted = standing.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
+  const wanted = verdicts.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
   if (wanted.length === 0) return undefined;
   return (name: string): boolean => witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
 }
 
 /** The workloads that stand against the version, unless one of them is on an updated node and so is being tried already. */
-function absentWorkloads({ podsOn }: StartContext, { standing, updated }: Health) {
-  const isStanding = (pod: Pod): boolean => isActive(pod) && standing.some((each) => isPodOf(each, pod));
-  const isBeingTried = updated.some(({ name }) => podsOn(name).some(isStanding));
-  return isBeingTried ? [] : standing.filter(({ trials = 0 }) => trials < mostTrials);
+function absentWorkloads({ podsOn }: StartContext, { verdicts, updated }: Health) {
+  const isAccused = (pod: Pod): boolean => isActive(pod) && verdicts.some((each) => isPodOf(each, pod));
+  const isBeingTried = updated.some(({ name }) => podsOn(name).some(isAccused));
+  return isBeingTried ? [] : verdicts.filter(({ trials = 0 }) => trials < mostTrials);
 }
 
 /**

@@ -2,17 +2,17 @@ import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
-import { failureText, firstUnpassed, type Probe } from '../gates/calls/checks.js';
+import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { automatic, type RolloutNode } from '../node.js';
 import { hasSoaked, type RolloutProgress } from '../record/progress.js';
 import { runningTrial } from '../record/trial.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { type Health, illnessBlocker } from './illness.js';
-import { type Trouble, troublesOf } from './pods.js';
-import type { Tracking } from './tracks.js';
-import { probesAfter } from './verdicts.js';
-import { belongsToNode, type Finding } from './witnesses.js';
+import { type Health, illnessBlocker } from '../observe/illness.js';
+import { type Trouble, troublesOf } from '../observe/pods.js';
+import type { Tracking } from '../observe/tracks.js';
+import { probesAfter } from '../observe/kept-slots.js';
+import { belongsToNode, type Finding } from '../observe/witnesses.js';
 
 const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
@@ -88,7 +88,7 @@ function followChecks(
 export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: readonly string[]): boolean =>
   canaries.length < rules.canary && automatic(nodes).some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
 
-/** Pods whose outcome a verdict at this time waits for. Later ones are left out, or it would never come on a busy node. */
+/** Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would never come on a busy node. */
 export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>
   findings.filter(({ pod }) => pod !== undefined && (belongsToNode(pod) || !(Date.parse(pod.metadata?.creationTimestamp ?? '') > time)));
 
@@ -128,16 +128,16 @@ function followTroubles(context: StartContext, progress: RolloutProgress, { trac
 export function unhealthyCanary(
   context: StartContext,
   progress: RolloutProgress,
-  { tracks, verdicts, findings }: Tracking & Health,
+  { tracks, keptSlots, findings }: Tracking & Health,
 ): BlockerOfPolicy | undefined {
   const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
-    const [found, track, verdict] = [context.nodeNamed(name), tracks.get(name), verdicts.get(name)];
-    if (verdict !== undefined)
+    const [found, track, keptSlot] = [context.nodeNamed(name), tracks.get(name), keptSlots.get(name)];
+    if (keptSlot !== undefined)
       return blocked(
         'CANARY_UNHEALTHY',
-        `canary ${name} ${verdict.cause}`,
-        verdict.isStarting === true ? { shownAs: 'STARTING' } : { help },
+        `canary ${name} ${keptSlot.cause}`,
+        keptSlot.isStarting === true ? { shownAs: 'STARTING' } : { help },
       );
     if (found === undefined || !isBack(found) || track === undefined) continue;
     const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');

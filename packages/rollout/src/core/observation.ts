@@ -1,22 +1,22 @@
 import { marks, type Pod } from '@gardener-inplace/api';
-import { skippedDelay } from '../../node/load-balancers.js';
-import { nameOf } from '../../objects/helpers.js';
-import { inOrder } from '../../objects/read.js';
-import { timestamp } from '../../objects/time.js';
-import { nodeInState, type RolloutNode } from '../node.js';
-import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from '../record/progress.js';
-import { isLeftOut } from '../record/set-aside.js';
-import type { StartContext } from '../types.js';
-import { followExposed } from './exposed.js';
-import { inNewRollout, storedWorkloads } from './failed-workloads.js';
-import { type Health, observeHealth, oldNodes } from './illness.js';
-import { shouldBeReady } from './pods.js';
-import { provenWorkloads } from './proven.js';
-import { observeCanaries } from './soak.js';
-import { type Tracking, trackNodes } from './tracks.js';
-import { observeTrials } from './trial.js';
-import { type Witnesses, witnessesOf } from './witnesses.js';
-import { type RecoveryProblem, recoveryProblem } from './workloads.js';
+import { skippedDelay } from '../node/load-balancers.js';
+import { nameOf } from '../objects/helpers.js';
+import { inOrder } from '../objects/read.js';
+import { timestamp } from '../objects/time.js';
+import { nodeInState, type RolloutNode } from './node.js';
+import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from './record/progress.js';
+import { isLeftOut } from './record/set-aside.js';
+import type { StartContext } from './types.js';
+import { followExposed } from './observe/exposed.js';
+import { inNewRollout, storedWorkloads } from './observe/failed-workloads.js';
+import { type Health, observeHealth, oldNodes } from './observe/illness.js';
+import { shouldBeReady } from './observe/pods.js';
+import { provenWorkloads } from './observe/proven.js';
+import { observeCanaries } from './proof/soak.js';
+import { type Tracking, trackNodes } from './observe/tracks.js';
+import { observeTrials } from './proof/trial.js';
+import { type Witnesses, witnessesOf } from './observe/witnesses.js';
+import { type RecoveryProblem, recoveryProblem } from './observe/workloads.js';
 
 /** A spread drops protected members, so `{ ...seen, findings: [] }` does not compile as an `Observation`. */
 class Unedited {
@@ -25,7 +25,7 @@ class Unedited {
 
 /** What the objects prove about a rollout. Only `observe` makes one. To skip a gate, clear its cell in gates/table.ts. */
 export interface Observation extends Unedited, Tracking, Health {
-  /** With every node that has a verdict as `updating` or `failed`, even if it no longer exists. */
+  /** With every node that keeps its slot as `updating` or `failed`, even if it no longer exists. */
   readonly context: StartContext;
   readonly progress: RolloutProgress;
   /** Why the last wave has not recovered, with `waitForPods`. */
@@ -55,12 +55,12 @@ export function observe(given: StartContext): Observation {
     proven: provenWorkloads(given, stored),
     unproven: undefined,
   };
-  const earlier = isNew ? withoutVerdicts(given, stored) : tracksOf(stored);
+  const earlier = isNew ? withoutKeptSlots(given, stored) : tracksOf(stored);
   const tracking = trackNodes(given, base, earlier, witnessesOf(given, base, oldNodes(given, base, earlier)));
-  const context = withVerdicts(given, tracking, base.zone);
+  const context = withKeptSlots(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
-  const exposed = followExposed(given, base, [...health.standing, ...health.failedWorkloads.filter((each) => each.failingSince)]);
+  const exposed = followExposed(given, base, [...health.verdicts, ...health.failedWorkloads.filter((each) => each.failingSince)]);
   const observed = { ...observeNodes(context, base), ...observeTrials(given, base, health), ill: health.ill, failedWorkloads, exposed };
   const progress = observeCanaries(context, observed, { ...tracking, ...health });
 
@@ -101,7 +101,7 @@ const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, runn
   [...lastWave, ...canaries].some((name) => nodeNamed(name)?.state === 'waiting' && !running.some((each) => each.name === name));
 
 /** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
-const withoutVerdicts = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
+const withoutKeptSlots = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
   tracksOf(progress).flatMap((track) => {
     const found = nodeNamed(track.name);
     // No version brings back the vote of a lost control plane node.
@@ -110,8 +110,8 @@ const withoutVerdicts = ({ nodeNamed }: StartContext, progress: RolloutProgress)
     return found === undefined ? [] : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
 
-function withVerdicts(context: StartContext, { tracks, verdicts }: Tracking, zone: string | undefined): StartContext {
-  if (verdicts.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
+function withKeptSlots(context: StartContext, { tracks, keptSlots }: Tracking, zone: string | undefined): StartContext {
+  if (keptSlots.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
   const changed = new Map<string, RolloutNode>();
   for (const name of context.setAside?.keys() ?? []) {
     const found = context.nodeNamed(name);
@@ -119,7 +119,7 @@ function withVerdicts(context: StartContext, { tracks, verdicts }: Tracking, zon
     if (found !== undefined && isOpen && isLeftOut(context.setAside, name))
       changed.set(name, nodeInState(found.node, 'waiting', found.selection));
   }
-  for (const [name, { isFailed }] of verdicts) {
+  for (const [name, { isFailed }] of keptSlots) {
     const found = context.nodeNamed(name);
     const node = found?.node ?? { metadata: { name, labels: { [marks.zone]: zone ?? '' } } };
     changed.set(name, nodeInState(node, isFailed ? 'failed' : 'updating', found?.selection));
