@@ -242,6 +242,7 @@ export {
   awaitedWorkloads,
   createPodReader,
   evictedWorkloads,
+  nodesInRecord,
   type PodQuery,
   type PodQuestion,
   type PodReaderOptions,

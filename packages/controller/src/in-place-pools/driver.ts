@@ -4,7 +4,7 @@ import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { type InPlacePoolSnapshot, planInPlacePool, planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
-import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
+import { evictedWorkloads, nodesInRecord } from '@gardener-inplace/rollout/reading';
 import { reviewInPlacePool } from '@gardener-inplace/validation';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
@@ -22,9 +22,15 @@ const behindMilliseconds = 1000;
 
 const isComplete = (pool: InPlacePool): boolean => findCondition(pool, 'Complete')?.status === 'True';
 
-/** The record is opaque, but it names nodes as JSON strings. A match by chance only adds pods to a plan. */
-const concerns = (pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean =>
-  selectsNode(pool, node) || pool.status?.record?.includes(`"${nameOf(node)}"`) === true;
+/** Every event of a node or pod asks, so each version of a pool is parsed once. */
+const recorded = new WeakMap<InPlacePool, ReadonlySet<string>>();
+
+function concerns(pool: InPlacePool, node: Pick<Node, 'metadata'>): boolean {
+  if (selectsNode(pool, node)) return true;
+  const names = recorded.get(pool) ?? nodesInRecord({ record: pool.status?.record });
+  recorded.set(pool, names);
+  return names.has(nameOf(node));
+}
 
 const referenceTo = ({ metadata = {} }: InPlacePool) => ({ apiVersion: 'inplace.gardener.cloud/v1alpha1', kind: 'InPlacePool', metadata });
 

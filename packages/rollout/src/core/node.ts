@@ -2,8 +2,9 @@
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import { type Obstacle, readMarks } from '@gardener-inplace/node-state/internal';
-import { hasOpenAttempt, type Refusal } from '../node/history.js';
+import { hasOpenAttempt, type Refusal, successTime } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
+import { type Harm, isAboutAll } from './record/harm.js';
 
 /**
  * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and we drain it. `handed-over`: we drain
@@ -119,4 +120,22 @@ export interface Setback extends Refusal {
   readonly name: string;
   readonly member: RolloutNode;
   readonly obstacle: Obstacle | undefined;
+}
+
+/** The harm after which the node's update may have been undone. An update before the harm was answered may have brought the same again. */
+export const harmsSince = (harms: readonly Harm[], { marks }: RolloutNode): readonly Harm[] =>
+  harms.filter(({ isAnswered, seenAt }) => isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0));
+
+/** Whether the node itself has shown such harm, so that it vouches for nothing. */
+export const hasShownHarm = (harms: readonly Harm[], each: RolloutNode): boolean =>
+  harmsSince(harms, each).some((harm) => harm.node === each.name || isAboutAll(harm));
+
+/** The parts that nodes play in the canaries' proof. */
+export interface Roles {
+  /** The canaries, until their soak has passed. */
+  readonly soaking: readonly string[];
+  /** The canaries, while a drain tries them. */
+  readonly onTrial: readonly string[];
+  /** The node that is drained only to try a workload. */
+  readonly retried: string | undefined;
 }

@@ -2,19 +2,21 @@ import { marks, type Pod } from '@gardener-inplace/api';
 import { skippedDelay } from '../node/load-balancers.js';
 import { nameOf } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
-import { timestamp } from '../objects/time.js';
+import { timeOf, timestamp } from '../objects/time.js';
 import { nodeInState, type RolloutNode } from './node.js';
+import { harmsInNewRollout } from './observe/harms.js';
+import { knownVersions } from './observe/known-versions.js';
+import { followProof } from './proof/canaries.js';
+import { type ProofFacts, rolesOf } from './proof/state.js';
 import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track, tracksOf } from './record/progress.js';
 import { isLeftOut } from './record/set-aside.js';
 import type { StartContext } from './types.js';
 import { followExposed } from './observe/exposed.js';
 import { inNewRollout, storedWorkloads } from './observe/failed-workloads.js';
-import { type Health, observeHealth, oldNodes } from './observe/illness.js';
+import { observeHealth } from './observe/illness.js';
 import { shouldBeReady } from './observe/pods.js';
 import { provenWorkloads } from './observe/proven.js';
-import { observeCanaries } from './proof/soak.js';
 import { type Tracking, trackNodes } from './observe/tracks.js';
-import { observeTrials } from './proof/trial.js';
 import { type Witnesses, witnessesOf } from './observe/witnesses.js';
 import { type RecoveryProblem, recoveryProblem } from './observe/workloads.js';
 
@@ -24,10 +26,7 @@ class Unedited {
 }
 
 /** What the objects prove about a rollout. Only `observe` makes one. To skip a gate, clear its cell in gates/table.ts. */
-export interface Observation extends Unedited, Tracking, Health {
-  /** With every node that keeps its slot as `updating` or `failed`, even if it no longer exists. */
-  readonly context: StartContext;
-  readonly progress: RolloutProgress;
+export interface Observation extends Unedited, ProofFacts {
   /** Why the last wave has not recovered, with `waitForPods`. */
   readonly recovery: RecoveryProblem | undefined;
   /** Once every node is done: a pod that a drain has moved, and that may have been waiting for the last node. */
@@ -46,34 +45,37 @@ export function observe(given: StartContext): Observation {
   // The pods that the last version took down are still missed, and excuse nothing.
   const { workloads, workloadFacts, unseenSince: since } = stored;
   const failed = storedWorkloads(given, stored);
-  const base = {
+  const carried = {
     ...(isNew ? { ...noProgress, ...memoryOf(given, stored), workloads, workloadFacts, unseenSince: since } : stored),
     durations,
     netDurations,
     expected: rules.expected,
     failedWorkloads: isNew ? inNewRollout(given, failed) : failed,
-    proven: provenWorkloads(given, stored),
+    harms: isNew ? harmsInNewRollout(given, stored) : stored.harms,
     unproven: undefined,
   };
+  const roles = rolesOf(carried, rules);
+  const base = { ...carried, proven: provenWorkloads(given, carried, roles.soaking) };
   const earlier = isNew ? withoutKeptSlots(given, stored) : tracksOf(stored);
-  const tracking = trackNodes(given, base, earlier, witnessesOf(given, base, oldNodes(given, base, earlier)));
+  const witnesses = witnessesOf(given, base, knownVersions(given, base, earlier));
+  const tracking = trackNodes(given, base, earlier, { witnesses, roles });
   const context = withKeptSlots(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
   const exposed = followExposed(given, base, [...health.verdicts, ...health.failedWorkloads.filter((each) => each.failingSince)]);
-  const observed = { ...observeNodes(context, base), ...observeTrials(given, base, health), ill: health.ill, failedWorkloads, exposed };
-  const progress = observeCanaries(context, observed, { ...tracking, ...health });
+  const observed = { ...observeNodes(context, base), ill: health.ill, harms: health.harms, failedWorkloads, exposed };
+  const progress = followProof(given, context, observed, { ...tracking, ...health });
 
   const wave = policy.waitForPods === true ? progress.lastWave : [];
   const isKept = ({ name, state }: Track): boolean => state !== 'back' || progress.canaries.includes(name) || wave.includes(name);
   const tracks = new Map([...tracking.tracks].filter(([, track]) => isKept(track)));
   const isWaveOver = policy.waitForPods === true && !context.nodes.some(({ state }) => state === 'updating');
   const onWave = () =>
-    wave.flatMap((name) => (given.setAside?.has(name) ? [] : tracking.witnesses.against(name, tracks.get(name)).map(({ pod }) => pod)));
+    wave.flatMap((name) => (given.setAside?.has(name) ? [] : witnesses.against(name, tracks.get(name)).map(({ pod }) => pod)));
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
   const unseenSince = recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
-  const unplaced = unplacedPod(context, tracking.witnesses);
+  const unplaced = unplacedPod(context, witnesses);
   return Object.assign(new Unedited(), tracking, health, {
     tracks,
     context,
@@ -92,8 +94,8 @@ function unplacedPod({ progress, nodes, pods = [] }: StartContext, witnesses: Wi
 
 /** What outlasts a new target, and the end of a rollout. */
 export function memoryOf({ isStanding }: Pick<StartContext, 'isStanding'>, progress: RolloutProgress): PoolMemory {
-  const { wasReady, broken, ill, failedWorkloads, exposed, proven, lastEndedAt } = progress;
-  return { wasReady, broken, ill, failedWorkloads, exposed, proven, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
+  const { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt } = progress;
+  return { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */
@@ -133,11 +135,12 @@ function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress:
   const running = nodes
     .filter(({ state }) => state === 'updating' || state === 'failed')
     .map(({ node, state }) => (state === 'updating' ? started.get(nameOf(node)) : undefined) ?? { name: nameOf(node) });
-  const finished = progress.running.flatMap(({ name, since = '', grace = 0 }) => {
+  const finished = progress.running.flatMap(({ name, since, grace = 0 }) => {
     const found = nodeNamed(name);
     if (found?.state !== 'done') return [];
-    const ended = Math.min(time, Date.parse(found.endedAt ?? '') || time);
-    return [{ name, ended, grace, duration: ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay) }];
+    const ended = Math.min(time, timeOf(found.endedAt) ?? time);
+    const duration = since === undefined ? 0 : ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay);
+    return [{ name, ended, grace, duration }];
   });
   if (finished.length === 0) return { ...progress, running };
   const measured = finished.filter(({ duration }) => duration > 0).sort((a, b) => a.duration - b.duration);
@@ -149,7 +152,7 @@ function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress:
     ...progress,
     running,
     lastWave: [...new Set([...progress.lastWave, ...finished.map(({ name }) => name)])].slice(-rememberedNodes),
-    lastEndedAt: timestamp(Math.max(Date.parse(progress.lastEndedAt ?? '') || 0, ...finished.map(({ ended }) => ended))),
+    lastEndedAt: timestamp(Math.max(timeOf(progress.lastEndedAt) ?? 0, ...finished.map(({ ended }) => ended))),
     durations,
     netDurations: netDurations.join() === durations.join() ? undefined : netDurations,
   };

@@ -3,11 +3,20 @@ import type { Blocker } from '../objects/blocker.js';
 import type { Call } from './record/calls.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 
+/** One respect in which a node is worse than its baseline. */
+export interface Difference {
+  /** The name by which `mayChange` would allow it. */
+  readonly subject?: string;
+  readonly text: string;
+}
+
 /** Why a node keeps its slot although no update is at work on it. It exists in the rollout's record only. */
 export interface KeptSlot {
   readonly code: 'NODE_WORSE' | 'NODE_LOST';
   /** A phrase that follows the node's name. */
   readonly cause: string;
+  /** What has got worse, by the names that `mayChange` takes. */
+  readonly subjects?: readonly string[];
   readonly isFailed: boolean;
   /** It is back and no worse than before, but has not passed its checks. */
   readonly isCheck?: boolean;

@@ -56,6 +56,8 @@ export interface Pool<N extends RolloutNode = RolloutNode> {
 export interface NodeGroup {
   /** Free slots under that limit. */
   readonly free: number;
+  /** A node that is unavailable already may start under that limit. */
+  readonly coversUnavailable: boolean;
   /** How many more of its nodes are to be updated at all. */
   readonly remaining: number;
   /** Set if `free` is 0. */
@@ -65,7 +67,7 @@ export interface NodeGroup {
 /** What the gates ask of every driver. It is only ever called with its own nodes. One that drains nodes is an `UpdateDriver`. */
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
-  'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding'
+  'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding' | 'statesVersion'
 > {
   readonly limit: Budget;
   /** Why the objects of the pool cannot be trusted. */
@@ -200,6 +202,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly memory?: PoolMemory | undefined;
   /** The pool's hosts ask for updates one by one, again and again. */
   readonly isStanding?: boolean | undefined;
+  /** Such a pool names its version, so a host that is up to date has it. */
+  readonly statesVersion?: boolean | undefined;
   /** The pods that drains evict. Default: all. */
   readonly podSelector?: string | undefined;
   /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
@@ -209,6 +213,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly freeSlots: number;
   /** The same for the nodes that people select. Default: none starts. */
   readonly freeForPeople?: number | undefined;
+  /** Whether a waiting node needs no free slot, because it is counted as unavailable already. Default: none is. */
+  readonly isCounted?: ((node: Node) => boolean) | undefined;
   /** Whether a gate for single nodes keeps a waiting node back. Default: none does. */
   readonly isBlocked?: ((node: Node) => boolean) | undefined;
   /** What the previous call returned. */

@@ -15,6 +15,12 @@ export interface Interval {
 /** RFC 3339. Milliseconds are left out if they are 0. */
 export const timestamp = (time: number): string => new Date(time).toISOString().replace('.000Z', 'Z');
 
+/** Milliseconds. Undefined if the time is absent or malformed. */
+export function timeOf(text: string | undefined): number | undefined {
+  const time = Date.parse(text ?? '');
+  return Number.isNaN(time) ? undefined : time;
+}
+
 const lastTime = 8.64e15;
 
 /** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */

@@ -1,5 +1,6 @@
 import { requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
+import { spanOfSoak } from '../core/proof/state.js';
 import { explain } from '../drivers/machines/explain.js';
 import { type Member, viewPool } from '../drivers/machines/view.js';
 import { explainNodePool, type ExplainNodePoolOptions } from '../drivers/conductor/explain.js';
@@ -43,7 +44,8 @@ export function rolloutHistory(pool: NamedPool | NodePool | InPlacePoolSnapshot,
     return progress?.canaries.includes(member.name) ? { ...row, isCanary: true } : row;
   });
   const canaries = extentOf(nodes.filter(({ isCanary }) => isCanary).flatMap(({ phases }) => phases));
-  const soaks = progress?.soakingSince === undefined ? [] : [{ from: progress.soakingSince, to: progress.soakedAt ?? now }];
+  const soak = progress && spanOfSoak(progress, now);
+  const soaks = soak === undefined ? [] : [soak];
   const whole = extentOf([...nodes.flatMap(({ phases }) => phases), ...soaks]);
   const bands = [
     ...labelled(

@@ -1,6 +1,7 @@
 // Exported functions that serve several planners. They check the caller's objects, which the planners do not repeat.
 import { type Node, type ObjectMeta, requireOptions, requireTimestamp, resources, type Result } from '@gardener-inplace/api';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
+import { followedNodes } from '../core/record/record.js';
 import { poolRecordOf } from '../drivers/machines/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
 import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
@@ -18,7 +19,7 @@ import { readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
 import type { Write } from '../objects/write.js';
 import { type AwaitedWorkload, workloadsToRead } from '../core/observe/workloads.js';
-import { parseProgress, type RolloutProgress } from '../core/record/progress.js';
+import { noProgress, parseProgress, type RolloutProgress } from '../core/record/progress.js';
 import * as aside from '../core/record/set-aside.js';
 import type { LeasedPool } from './nodes-lease.js';
 import type { NamedPool } from './pool-snapshots.js';
@@ -39,6 +40,16 @@ const storedProgress = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnaps
  */
 export const evictedWorkloads = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>): readonly string[] =>
   storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
+
+/**
+ * The nodes that a record of `planNodes` or of an InPlacePool still follows. A snapshot needs their pods even if they have left the pool.
+ *
+ * @example nodesInRecord({ record: pool.status?.record }).has('metal-1')
+ */
+export function nodesInRecord(pool: Pick<NodesSnapshot, 'record'>): ReadonlySet<string> {
+  const { selected = {}, memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
+  return new Set([...Object.keys(selected), ...followedNodes({ ...noProgress, ...memory, ...progress })]);
+}
 
 /**
  * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100. Read them, and put their `spec.replicas`

@@ -1,6 +1,8 @@
 import { type Node, type Pod, type PodDisruptionBudget, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
+import { untriedCanaries } from '../core/proof/state.js';
+import { followedNodes } from '../core/record/record.js';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
 import { doNotDisturbMark, staysBecause } from '../drain/pods.js';
@@ -11,7 +13,6 @@ import { readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
 import { crashedWithin, symptomOf } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
-import type { RolloutProgress } from '../core/record/progress.js';
 import { PodLists, type PodSource } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
 import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
@@ -78,11 +79,11 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
   // Whether the obstacle of a node that was given back has changed depends on the pods of the whole pool.
   const setBack = rolling.flatMap((pool) => (pool.members.some((each) => refusalOf(each.node)) ? pool.members : []));
-  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers, ...setBack]), ...progress.flatMap(judgedIn)]);
+  await lists.readNodes([...namesOf([...described, ...away, ...proving, ...peers, ...setBack]), ...progress.flatMap(followedNodes)]);
   // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried by the first node that has pods.
   const isCompared = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
-  const judged = new Set([...namesOf(proving), ...progress.flatMap(judgedIn)]);
-  const isTrialDue = progress.some(({ canaries, trial, failedWorkloads }) => failedWorkloads ?? (canaries.length > 0 && !trial?.outcome));
+  const judged = new Set([...namesOf(proving), ...progress.flatMap(followedNodes)]);
+  const isTrialDue = progress.some((each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0);
   if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
     await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
   await readWorkloads(
@@ -105,13 +106,6 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
 
 const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] => nodes.map(({ name }) => name);
 const nodeOf = ({ node }: PoolNode): Node => node;
-
-const judgedIn = ({ tracked = [], closed = [], running, canaries, lastWave, ill = {} }: RolloutProgress): readonly string[] => [
-  ...namesOf([...tracked, ...closed, ...running]),
-  ...canaries,
-  ...lastWave,
-  ...Object.keys(ill),
-];
 
 const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
   updatedAt === undefined ? lastUpdateTimes(marks)?.ended : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);

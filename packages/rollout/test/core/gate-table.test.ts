@@ -95,6 +95,12 @@ const cases: readonly Case[] = [
     blocked: { WAVE_UPDATING: ['next', 'fix', 'retrial'] },
   },
   {
+    when: 'a node goes alone after harm',
+    nodes: [updated, member('b', 'updating'), waiting],
+    progress: { harms: [{ node: 'a', seenAt: since }], successor: 'b' },
+    blocked: { WAVE_UPDATING: ['next', 'fix', 'chosen'] },
+  },
+  {
     when: 'pods of the last wave are missing',
     policy: { waitForPods: true },
     progress: { workloads: [['web', 1]] },

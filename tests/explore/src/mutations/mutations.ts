@@ -220,7 +220,7 @@ export const mutations: readonly Mutation[] = [
     'forget a node that disappears',
     '10 lost',
     track,
-    ['if (found === undefined) return followAbsent(context, progress, track);', 'if (found === undefined) return [];'],
+    ['if (found === undefined) return followAbsent(context, progress, roles, track);', 'if (found === undefined) return [];'],
     { faults: 1 },
   ),
   mutation(

@@ -1,7 +1,7 @@
 import { outageOf } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
-import { limitUsedUp, useOfLimit } from '../gates/limit.js';
+import { coversUnavailable, limitUsedUp, useOfLimit } from '../gates/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../record/set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
 import type { ForecastGroup, ForecastInput, ForecastNode } from './input.js';
@@ -96,8 +96,13 @@ export class Capacity {
   roomIn(group: ForecastGroup, waiting: readonly SimulatedNode[]): Room {
     const tally = this.tallies.get(group)!;
     const notBack = waiting.filter((each) => each.group === group).length;
-    const free = group.limit === undefined ? Infinity : useOf([tally], group.limit.maxUnavailable, notBack).free;
-    return { free, remaining: group.size - tally.updated - [...tally.selected].filter(({ hasTarget }) => !hasTarget).length };
+    const own = group.limit && useOf([tally], group.limit.maxUnavailable, notBack);
+    return {
+      free: own?.free ?? Infinity,
+      coversUnavailable:
+        tally.down.size > 0 && coversUnavailable(useOf(this.all, this.maxUnavailable)) && (own === undefined || coversUnavailable(own)),
+      remaining: group.size - tally.updated - [...tally.selected].filter(({ hasTarget }) => !hasTarget).length,
+    };
   }
 
   /** The outdated nodes of the groups that have enough updated ones. */

@@ -228,14 +228,18 @@ export class SimulatedPool {
     const behind = this.leftBehind.flatMap((name) => this.nodes.get(name) ?? []).filter(({ state }) => state === 'waiting');
     const closed = (this.context.progress?.closed ?? []).flatMap(({ name }) => this.nodes.get(name) ?? []);
     const seen = new Map(
-      [...surplus, ...capacity.away, ...behind, ...heads, ...closed].filter(isAutomatic).map((each) => [each.node, each]),
+      [...surplus, ...behind, ...heads, ...capacity.away, ...closed].filter(isAutomatic).map((each) => [each.node, each]),
     );
+    const isCounted = (node: Node): boolean => {
+      const each = seen.get(node);
+      return each?.isDown === true && rooms.get(each.group)!.coversUnavailable && isOpen(each);
+    };
     function* admit(ordered: readonly Node[], mayGo = (_: Node): boolean => true): Iterable<Node> {
       const [reserved, left] = [budgets.reservedBy(away), new Map(open)];
       for (const node of ordered) {
         const each = seen.get(node)!;
         const { group } = each;
-        const room = !each.isWorking && behind.includes(each) ? rooms.get(group)!.remaining : left.get(group)!;
+        const room = isCounted(node) || (!each.isWorking && behind.includes(each)) ? rooms.get(group)!.remaining : left.get(group)!;
         if (room <= 0 || reserved.shortage(nameOf(node)) !== undefined || !mayGo(node)) continue;
         left.set(group, left.get(group)! - 1);
         reserved.reserve(nameOf(node));
@@ -249,6 +253,7 @@ export class SimulatedPool {
       nodes: [...seen.values(), ...this.lost],
       freeSlots,
       isBlocked,
+      isCounted,
       admit,
       isSurplus,
       away: absent,

@@ -10,6 +10,7 @@ import { automatic, type RolloutNode } from '../node.js';
 import { observe } from '../observation.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
 import type { Starts } from '../outcome.js';
+import { proofInForecast } from '../proof/state.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { StartContext } from '../types.js';
 import { assume, healthyPod, type RolloutAssumptions } from './assumptions.js';
@@ -108,13 +109,12 @@ function startingPoint(input: ForecastInput, now: string) {
   const followed = tracked?.flatMap((track) =>
     track.state === 'waiting' ? { ...track, baseline: undefined } : canaries.includes(track.name) ? track : [],
   );
-  // The soak is judged on simulated pods. What is stored stays, so that it does not start again.
-  const soak = { soakingSince: seen.progress.soakingSince ?? (input.isNewRollout ? undefined : input.progress?.soakingSince) };
+  const proof = proofInForecast(seen.progress, input.isNewRollout ? undefined : input.progress);
   // A verdict outlasts its pods, so only a fix is assumed to end it.
   const mayBeFixed = (name: string): boolean => (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
   const failedWorkloads = seen.verdicts.filter((each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed));
-  const recovered = { workloads: [], ill: undefined, failedWorkloads, awaitsFirstPod: undefined, failedTrials: undefined };
-  const progress = { ...seen.progress, ...soak, ...recovered, hooks: undefined, tracked: followed };
+  const recovered = { workloads: [], ill: undefined, failedWorkloads };
+  const progress = { ...seen.progress, ...proof, ...recovered, hooks: undefined, tracked: followed };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
   const rules = rulesOf({ ...passing, failureBudget, compareWithBaseline: false });

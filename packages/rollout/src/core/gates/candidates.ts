@@ -7,6 +7,7 @@ import { needsHistory } from '../../policy/rules.js';
 import { automatic, isByPerson, type RolloutNode } from '../node.js';
 import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
 import { memoryOf } from '../observation.js';
+import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { Starts } from '../outcome.js';
 import type { NodeGroup, Pool, RolloutContext, StartInput } from '../types.js';
@@ -14,7 +15,7 @@ import { budgetBlocker, fitting } from './budgets.js';
 import { closedNames } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
 import { poolBlocker } from './gates.js';
-import { groupOf, minReadyWaits, slotHolders } from './limit.js';
+import { groupOf, isCounted, minReadyWaits, slotHolders } from './limit.js';
 import { decideStarts, startContext } from './starts.js';
 
 /** Whether the node waits for a slot. A person's node does so once it is selected. */
@@ -43,6 +44,7 @@ export function startInput(rollout: RolloutContext) {
     progress,
     memory,
     isStanding: driver.isStanding,
+    statesVersion: driver.statesVersion,
     podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,
     isNewRound,
@@ -63,7 +65,8 @@ export function startsOf(rollout: RolloutContext): Starts {
   const isHalted = (halt !== undefined && halt.code !== 'NO_FREE_SLOT') || changing !== undefined || isWorseNodeDue(rollout);
   const free = isHalted ? -1 : Math.min(driver.limit.free, halt === undefined ? Infinity : 0);
   const ours = automatic(candidates);
-  const open = ours.filter((each) => groupOf(rollout, each).free > 0 || isDownSinceUpdate(rollout, each));
+  const open = ours.filter((each) => groupOf(rollout, each).free > 0 || needsNoRoom(rollout, each));
+  const counted = new Set(ours.filter((each) => isCounted(rollout, each)).map(({ node }) => node));
   const chosen = ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined ? [] : candidates.filter(isByPerson);
   const passed = new Set([...open, ...chosen].map(({ node }) => node));
   const surplus = lazy(() => surplusAmong(rollout, ours));
@@ -74,6 +77,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     freeForPeople:
       chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
+    isCounted: counted.size === 0 ? undefined : (node: Node) => counted.has(node),
     members: rollout.nodes,
     canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
     heartbeats,
@@ -108,8 +112,9 @@ function surplusAmong(rollout: RolloutContext, candidates: readonly RolloutNode[
   return new Set(candidates.filter((each) => isFull(groupOf(rollout, each))).map(({ node }) => node));
 }
 
-/** Such a node counts against its group's limit already, and only its next update can bring it back. */
-const isDownSinceUpdate = (pool: Pool, each: RolloutNode): boolean => !each.isAvailable && isTracked(pool, each);
+/** Such a node counts against its group's limit already. If it is down since its update, only the next one can bring it back. */
+const needsNoRoom = (rollout: RolloutContext, each: RolloutNode): boolean =>
+  isCounted(rollout, each) || (!each.isAvailable && isTracked(rollout, each));
 
 /** A node that the last version left worse goes first, but becomes a candidate one plan later than those that were waiting. */
 const isWorseNodeDue = (pool: Pool): boolean =>
@@ -127,12 +132,14 @@ const isWorseNodeDue = (pool: Pool): boolean =>
 
 /** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
 function withoutHistory(progress: RolloutProgress, before: StartInput): RolloutProgress | undefined {
-  const { tracked, baselines, podHoldSince, closed, trial, unplacedSince } = progress;
+  const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
   const memory = memoryOf({ isStanding: false }, progress);
   // Until its first node starts, a standing pool has the witnesses in its memory.
   const isInMemory = before.isStanding === true && before.progress === undefined;
   const isEmpty = (tracked ?? podHoldSince ?? closed) === undefined && (isInMemory || !Object.values(memory).some(Boolean));
-  return isEmpty ? undefined : { ...noProgress, ...memory, tracked, baselines, podHoldSince, closed, trial, unplacedSince };
+  return isEmpty
+    ? undefined
+    : { ...noProgress, ...memory, ...proofWithoutCanaries(progress), tracked, baselines, podHoldSince, closed, unplacedSince };
 }
 
 function* admit(
@@ -151,7 +158,7 @@ function* admit(
   const takeRoom = (each: RolloutNode, isAllowed = mayGo): boolean => {
     const group = groupOf(rollout, each);
     const room = rooms.get(group) ?? group;
-    const left = { ...room, remaining: room.remaining - 1, free: room.free - (isDownSinceUpdate(rollout, each) ? 0 : 1) };
+    const left = { ...room, remaining: room.remaining - 1, free: room.free - (needsNoRoom(rollout, each) ? 0 : 1) };
     const fits = left.remaining >= 0 && left.free >= 0 && isAllowed(each.node);
     if (fits) rooms.set(group, left);
     return fits;

@@ -1,8 +1,8 @@
 // What becomes of the drains that are under way when the version turns out to be bad, or may be.
 import type { Observation } from '../observation.js';
 import type { DrainOrders } from '../outcome.js';
-import { runningTrial } from '../record/trial.js';
-import { trialRunning } from './policy.js';
+import { trialRunning } from '../proof/blockers.js';
+import { retrialNode, runningTrial } from '../proof/state.js';
 import { blockerFor } from './table.js';
 import { takesFix } from './version-verdict.js';
 
@@ -12,7 +12,7 @@ export function drainOrdersOf(seen: Observation): DrainOrders {
   const doubt = blockerFor('update', seen);
   const isAtRisk = (harm ?? doubt ?? seen.ill) !== undefined;
   const fixes = isAtRisk ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each)) : [];
-  const trial = runningTrial(progress);
-  const retrial = trial?.givesBack === true && blockerFor('retrialDrain', seen) === undefined ? trial.node : undefined;
+  const goesOn = runningTrial(progress) !== undefined && blockerFor('retrialDrain', seen) === undefined;
+  const retrial = goesOn ? retrialNode(progress) : undefined;
   return { harm, doubt, trial: trialRunning(seen), fixes: fixes.map(({ name }) => name), retrial };
 }

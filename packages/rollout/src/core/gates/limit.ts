@@ -4,7 +4,7 @@ import { isUnreachable } from '../../drain/force.js';
 import { isSilent } from '../../node/heartbeats.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
-import { countOf, findCondition, isReady, lazy, listed } from '../../objects/helpers.js';
+import { countOf, findCondition, lazy, listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -48,9 +48,17 @@ export function useOfLimit({ replicas, maxUnavailable, selected, available, want
   return { replicas, maxUnavailable, surge, selected, down, free: Math.max(0, maxUnavailable + lasting - selected - down) };
 }
 
-const wholePool: NodeGroup = { free: Infinity, remaining: Infinity, blocker: undefined };
+/** Whether a node that is unavailable would have a slot if it were not counted itself. With surge, it need not count as `down`. */
+export const coversUnavailable = ({ maxUnavailable, selected, down, free }: Budget): boolean =>
+  free > 0 || (down > 0 ? selected + down <= maxUnavailable : selected === 0);
+
+const wholePool: NodeGroup = { free: Infinity, coversUnavailable: true, remaining: Infinity, blocker: undefined };
 
 export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup => driver.groupOf?.(each) ?? wholePool;
+
+/** Whether a waiting node counts against the limits already, and the other unavailable nodes leave it that slot. */
+export const isCounted = (rollout: RolloutContext, each: RolloutNode): boolean =>
+  !each.isAvailable && coversUnavailable(rollout.driver.limit) && groupOf(rollout, each).coversUnavailable;
 
 /** A node that is set aside does not count, unless it is being deleted. */
 const isExempt = ({ setAside }: Pick<RolloutContext, 'setAside'>, { name, isGoing }: RolloutNode): boolean =>
@@ -63,6 +71,7 @@ export const slotHolders = ({ slots, setAside }: RolloutContext): readonly strin
 export function noFreeSlot(rollout: RolloutContext, candidates: readonly RolloutNode[]): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
   if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) return undefined;
+  if (candidates.some((each) => isCounted(rollout, each))) return undefined;
   const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
   return limitUsedUp(
     limit.maxUnavailable + limit.surge,

@@ -42,7 +42,7 @@ function run(
     free,
     room: free,
     halt,
-    repairs: [],
+    only: [],
     places: Infinity,
     turns: none,
     late: none,

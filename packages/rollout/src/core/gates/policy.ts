@@ -1,38 +1,20 @@
 // The gates of the rollout policy. table.ts says where each one holds.
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { advice, because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
+import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
-import { illnessBlocker } from '../observe/illness.js';
 import { type Observation, rememberedNodes } from '../observation.js';
-import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from '../proof/soak.js';
+import { missingCanaries, needsSuccessor } from '../proof/canaries.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
-import { mostTrials, objections, trialBlocker } from '../proof/trial.js';
-import { belongsToNode } from '../observe/witnesses.js';
-import { hasSoaked, type RolloutProgress } from '../record/progress.js';
-import { runningTrial } from '../record/trial.js';
+import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { checkBlocker, firstUnpassed } from '../calls/checks.js';
 import { failureLimit } from './limit.js';
 
 /** How long missing pods are waited for if their workload cannot be read. */
 const unseenWait = 60 * minute;
-
-export function trialsSpent({ progress: { failedTrials = 0, canaries } }: Observation): BlockerOfPolicy | undefined {
-  const [node] = canaries;
-  if (failedTrials < mostTrials || node === undefined) return undefined;
-  const wayOut = advice({ type: 'accept', node, intro: 'give the pool a fixed version; to try another canary,' });
-  return blocked('CANARY_UNHEALTHY', `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`, wayOut);
-}
-
-export function trialRunning(seen: Observation): BlockerOfPolicy | undefined {
-  const trial = runningTrial(seen.progress);
-  return trial && (trialBlocker(trial, objections(seen.progress, seen)) as Blocker as BlockerOfPolicy);
-}
 
 /** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
@@ -88,31 +70,6 @@ export function canaryAway({ context, progress: { canaries }, keptSlots }: Obser
   return because('CANARY_UNHEALTHY', `canary ${found.cause}`, found);
 }
 
-export function canariesUnproven(seen: Observation): BlockerOfPolicy | undefined {
-  const { context, progress } = seen;
-  const { rules } = context;
-  const { canaries, soakingSince, restartedBy } = progress;
-  if (rules.canary === 0) return undefined;
-  const isOver = hasSoaked(progress, rules);
-  const problem = unhealthyCanary(context, progress, seen);
-  if (problem !== undefined) return problem;
-  const end = Date.parse(soakingSince ?? '') + rules.soak;
-  const starting = startingPods(seen, end).find(
-    ({ node, pod }) => canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
-  );
-  if (starting !== undefined) return illnessBlocker(starting, true);
-  if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
-  if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
-  const until = timestamp(end);
-  const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
-  if (unanswered !== undefined) return checkBlocker(unanswered);
-  const restart = restartedBy === undefined ? '' : ` (it started again: ${restartedBy})`;
-  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
-    help: restartedBy?.includes(' pod ') ? 'if that pod says nothing about the version, name its workload under mayChange' : undefined,
-    until,
-  });
-}
-
 export function waveUpdating({ context: { rules, nodeNamed }, progress, keptSlots }: Observation): BlockerOfPolicy | undefined {
   const updating = rules.hasWaves ? progress.running.map(({ name }) => name).filter((name) => nodeNamed(name)?.state === 'updating') : [];
   if (updating.length === 0) return undefined;
@@ -137,23 +94,12 @@ export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEn
   return blocked('PAUSE_BETWEEN_WAVES', `pausing between waves until ${timeText(until, rules.policy.timeZone)}`, { until });
 }
 
-/** A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own. */
-const lacksWorkerCanary = ({ nodes, nodeNamed }: StartContext, { canaries }: RolloutProgress): boolean =>
-  canaries.length > 0 &&
-  canaries.every((name) => isControlPlaneNode(nodeNamed(name)?.node ?? {})) &&
-  nodes.some(({ state, node }) => state === 'waiting' && !isControlPlaneNode(node));
-
-/** Undefined if the rollout is past its canaries or has none. */
-export function missingCanaries(context: StartContext, progress: RolloutProgress): number | undefined {
-  const { rules } = context;
-  if (rules.canary === 0) return undefined;
-  if (!hasSoaked(progress, rules)) return rules.canary - progress.canaries.length;
-  return lacksWorkerCanary(context, progress) ? rules.canary : undefined;
-}
-
 /** How many nodes the policy lets start at once. */
-export const roomOfPolicy = ({ context, progress }: Observation): number =>
-  Math.min(
+export function roomOfPolicy(seen: Observation): number {
+  const { context, progress } = seen;
+  return Math.min(
     missingCanaries(context, progress) ?? Infinity,
+    needsSuccessor(seen) ? 1 : Infinity,
     context.policy.waitForPods === true ? Math.max(1, rememberedNodes - progress.running.length) : Infinity,
   );
+}

@@ -25,7 +25,7 @@ export interface Queue {
   /** Why no node of the pool may start. */
   readonly halt: BlockerOfPolicy | undefined;
   /** If there are some, no other node is picked. */
-  readonly repairs: readonly RolloutNode[];
+  readonly only: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */
   readonly isRetrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
@@ -63,8 +63,8 @@ export function sift({ nodes, skipped }: Pick<Queue, 'nodes' | 'skipped'>, gate:
   return { nodes: passed, skipped: refused.size === 0 ? skipped : new Map([...skipped, ...refused]) };
 }
 
-export const eligible = ({ nodes, repairs: first }: Queue): readonly RolloutNode[] =>
-  first.length === 0 ? nodes : nodes.filter((each) => first.includes(each));
+export const eligible = ({ nodes, only }: Queue): readonly RolloutNode[] =>
+  only.length === 0 ? nodes : nodes.filter((each) => only.includes(each));
 
 /** The tracks, with those of the nodes that are ahead. */
 export function tracksIn({ ahead }: Queue, { tracks }: Observation): Iterable<Track> {

@@ -6,7 +6,8 @@ import { isReady, nameOf } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { dueRetrial, dueTrial } from '../proof/trial.js';
+import { missingCanaries, needsSuccessor } from '../proof/canaries.js';
+import { dueRetrial, dueTrial, movesHarmedPods } from '../proof/trial.js';
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -16,7 +17,7 @@ import { podMarkGate, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone, isLeftBehind, workersFirst } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { missingCanaries, roomOfPolicy } from './policy.js';
+import { roomOfPolicy } from './policy.js';
 import { awayIn, eligible, inOrderOf, type NodeGate, none, type Queue, quorumOf, sift, tracksIn } from './queue.js';
 import { canaryPlaces, stageFirst } from './staging.js';
 import { blockerFor, showsHarm } from './table.js';
@@ -30,6 +31,7 @@ export const stages: readonly Stage[] = [
   requests,
   etcdMembers,
   repairs,
+  counted,
   retrial,
   trial,
   turns,
@@ -79,17 +81,26 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation) {
   const needsFix = (each: RolloutNode): boolean => (isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node));
   const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each)));
   if (found.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
-  return { repairs: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
+  return { only: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
 }
 
 /** Without an ill node, one canary takes the fix. */
 const roomForFix = ({ verdicts, ill }: Observation): number => (verdicts.length > 0 && ill === undefined ? 1 : Infinity);
 
+/** A node is not counted twice. If the limit is used up, those that use it without being updated may start. */
+function counted({ nodes, free, room }: Queue, seen: Observation, { isCounted }: StartContext) {
+  if (isCounted === undefined || room > 0 || free !== 0) return {};
+  const found = nodes.filter(({ node }) => isCounted(node));
+  if (found.length === 0 || blockerFor('next', seen) !== undefined) return {};
+  return { only: found, room: Math.min(found.length, roomOfPolicy(seen)) };
+}
+
 function chosen(queue: Queue, seen: Observation) {
   const forFix = blockerFor('chosenFix', seen);
   const forOthers = blockerFor('chosen', seen);
   const gate: NodeGate = (node) => (takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers);
-  return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen)) };
+  const afterHarm = needsSuccessor(seen) ? 1 - queue.ahead.length : Infinity;
+  return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), afterHarm) };
 }
 
 /** A node is drained alone to try a workload. It is not updated, so it waits neither for a verdict nor for a soak. */
@@ -97,13 +108,15 @@ function retrial({ nodes, free, room }: Queue, seen: Observation) {
   const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;
   if (isTrial === undefined || blockerFor('retrial', seen) !== undefined) return {};
   const found = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
-  return found.length === 0 ? {} : { repairs: found, room: 1, isRetrial: true };
+  return found.length === 0 ? {} : { only: found, room: 1, isRetrial: true };
 }
 
 /** A node whose pods can try the canary goes first, and alone. */
 function trial(queue: Queue, seen: Observation) {
   const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
-  const loaded = new Set(isTrial && eligible(queue).flatMap(({ name, node }) => (isTrial(name) ? node : [])));
+  const telling = isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
+  const best = telling.filter(({ name, node }) => movesHarmedPods(seen.context, seen, name) && !seen.context.isBlocked?.(node));
+  const loaded = new Set((best.length > 0 ? best : telling).map(({ node }) => node));
   return loaded.size === 0 ? {} : { room: 1, loaded };
 }
 

@@ -1,21 +1,24 @@
-import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { indexPods } from '../../drain/disruptions.js';
+import { successTime } from '../../node/history.js';
 import { timestamp } from '../../objects/time.js';
-import { isByPerson, type RolloutNode } from '../node.js';
-import { isOfLastDay } from '../observe/illness.js';
+import { type RolloutNode } from '../node.js';
 import { memoryOf, type Observation, observe } from '../observation.js';
+import { isOfLastDay } from '../observe/known-versions.js';
+import { idleCanary } from '../proof/blockers.js';
+import { withRoles } from '../proof/canaries.js';
+import { hasSoaked, runningTrial } from '../proof/state.js';
 import { dueTrial } from '../proof/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
-import { hasSoaked, noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
+import { unanswered } from '../record/harm.js';
+import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
-import { runningTrial } from '../record/trial.js';
-import type { BlockerOfPolicy, Starts, WindowWarning } from '../outcome.js';
+import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
 import { drainOrdersOf } from './drain-orders.js';
 import { decideCalls } from './calls.js';
 import { closingTimes } from './closing.js';
 import { nextNodes } from './next-nodes.js';
-import { firstKeptSlot, missingCanaries, pauseBetweenWaves } from './policy.js';
+import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
 import { blockerFor } from './table.js';
 import { alarmOf, verdictTimes } from './version-verdict.js';
 import { graceOn, windowWarnings } from './window.js';
@@ -105,30 +108,22 @@ export function decideStarts(given: StartContext): Starts {
     reliesOn: withControlPlane(given, reliesOn, start),
     blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
     toStage: next.toStage,
-    warnings: [
-      ...windowWarnings(context, observed),
-      ...(observed.trial?.outcome === 'idle' && !observed.trial.givesBack ? [idleCanary(observed)] : []),
-    ],
+    warnings: [...windowWarnings(context, observed), ...idleCanary(observed)],
     memory: given.isStanding && given.progress === undefined ? lastingMemory(seen, failedWorkloads) : undefined,
     drains: drainOrdersOf(seen),
   };
 }
 
-const idleCanary = ({ trial, canaries }: RolloutProgress) =>
-  ({
-    code: 'CANARY_IDLE',
-    detail: `the canary ran no workload: no pod that left ${trial?.node} has run on an updated node`,
-    help: 'the rollout goes on; to try a version on your applications, add a check',
-    nodes: canaries,
-  }) as unknown as WindowWarning;
-
 /** A pool without nodes may only have a mistake in its selector. */
 function lastingMemory(seen: Observation, failedWorkloads: PoolMemory['failedWorkloads']): PoolMemory | undefined {
   const { members = [] } = seen.context;
   const memory = { ...memoryOf(seen.context, seen.progress), failedWorkloads };
-  const isOpen = members.length === 0 || members.some((each) => isOfLastDay(seen.context, seen.context.memory, each));
+  const isOpen = members.length === 0 || members.some((each) => isOfLastDay(seen.context, seen.context.memory, successTime(each.marks)));
   const isKept = isOpen || seen.verdicts.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
-  return isKept && Object.values(memory).some(Boolean) ? memory : undefined;
+  if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
+  // The other hosts may ask for the same version days later.
+  const harms = unanswered(memory.harms);
+  return harms.length > 0 ? { harms } : undefined;
 }
 
 /** The updated nodes whose health is looked at. */
@@ -166,15 +161,6 @@ function uncountedSlots({ nodeNamed, missingCount = 0 }: StartContext, { keptSlo
   return found.filter((each) => each !== undefined && each.isWorking).length + Math.max(0, missing - missingCount);
 }
 
-function withRetrial({ verdicts }: Observation, { failedWorkloads }: RolloutProgress, node: string): Partial<RolloutProgress> {
-  const trial = { node, givesBack: true };
-  if (verdicts.length === 0) return { trial, hasTriedRelease: true };
-  return {
-    trial,
-    failedWorkloads: failedWorkloads?.map((each) => (each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each)),
-  };
-}
-
 function recordStarts(
   seen: Observation,
   progress: RolloutProgress,
@@ -192,23 +178,13 @@ function recordStarts(
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
   const remembered = disturbed.length === 0 ? {} : seen.witnesses.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
-  const retried = isRetrial ? start.find((name) => !isByPerson(context.nodeNamed(name)!)) : undefined;
-  const ours = start.filter((name) => name !== retried && !isByPerson(context.nodeNamed(name)!));
-  const workers = ours.filter((name) => !isControlPlaneNode(context.nodeNamed(name)!.node));
-  const [isMissing, isOver] = [missingCanaries(context, progress) !== undefined, hasSoaked(progress, rules)];
-  const isSecondSoak = isMissing && isOver && workers.length > 0;
-  const canaries = isSecondSoak ? workers : isMissing && !isOver ? [...progress.canaries, ...ours] : progress.canaries;
-  const isTrial = dueTrial(context, progress, seen);
-  const tried = isTrial && ours.find(isTrial);
+  const next = withRoles(seen, progress, start, isRetrial);
+  const { canaries } = next;
   const kept = [...tracks.values()].filter(({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)));
   const isWaitedFor = policy.waitForPods === true;
   return {
-    ...progress,
+    ...next,
     running,
-    canaries,
-    ...(isSecondSoak && { soakingSince: undefined, soakedAt: undefined, traces: undefined, restartedBy: undefined }),
-    ...(tried !== undefined && { trial: { node: tried } }),
-    ...(retried !== undefined && withRetrial(seen, progress, retried)),
     // Without waves, one finished node is kept to recognise a new rollout by.
     lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
     ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),

@@ -1,20 +1,10 @@
 // Which gates of the policy and of health hold for which purpose.
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
+import { canariesUnproven, successorAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
 import { confirmedIllness, failedUnderLoad, failingPods, illCanaries, illNodes, podUnplaced, unsettledNodes } from './health.js';
-import {
-  canariesUnproven,
-  canaryAway,
-  canaryFailed,
-  pauseBetweenWaves,
-  podsNotReady,
-  tooManyFailures,
-  trialRunning,
-  trialsSpent,
-  waveUpdating,
-  windowClosed,
-} from './policy.js';
-import { calmingWorkload, verdictAgainstVersion } from './version-verdict.js';
+import { canaryAway, canaryFailed, pauseBetweenWaves, podsNotReady, tooManyFailures, waveUpdating, windowClosed } from './policy.js';
+import { calmingWorkload, versionVerdict } from './version-verdict.js';
 
 /** The columns of the table, from left to right. */
 export const purposes = [
@@ -59,7 +49,7 @@ const rows: readonly Row[] = [
   [canaryFailed,      X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
   [canaryAway,        X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [failedUnderLoad,   _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
-  [verdictAgainstVersion,   X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
+  [versionVerdict,    X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
   [canariesUnproven,  X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [trialsSpent,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
   [trialRunning,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
@@ -71,6 +61,7 @@ const rows: readonly Row[] = [
   [unsettledNodes,    _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [confirmedIllness,  _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        _,   X],
   [calmingWorkload,   X,    _,   X,       X,      _,         X,     _,          _,     _,            X,        X,   _],
+  [successorAlone,    X,    X,   _,       X,      _,         _,     _,          _,     _,            _,        _,   _],
   [podUnplaced,       _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [pauseBetweenWaves, X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
   [windowClosed,      X,    X,   X,       _,      _,         X,     X,          _,     _,            _,        _,   _],
@@ -87,5 +78,5 @@ export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy
   return undefined;
 }
 
-/** Whether there is anything that a fix could end. Nothing else in the table holds back a node that a person has chosen. */
-export const showsHarm = (seen: Observation): boolean => blockerFor('chosen', seen) !== undefined;
+/** Whether there is anything that a fix could end. */
+export const showsHarm = (seen: Observation): boolean => (versionVerdict(seen) ?? illNodes(seen) ?? calmingWorkload(seen)) !== undefined;

@@ -2,11 +2,11 @@
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { minute, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
 import { exposedIn } from '../observe/exposed.js';
-import { shortestRun, isFailing } from '../observe/failed-workloads.js';
+import { hasRecoveredThere, isFailing, shortestRun } from '../observe/failed-workloads.js';
 import type { Observation } from '../observation.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
@@ -22,7 +22,7 @@ const mostNames = 5;
 const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
 /** The gate. */
-export const verdictAgainstVersion = (seen: Observation): BlockerOfPolicy | undefined => clearestBlocker(seen, seen.verdicts);
+export const versionVerdict = (seen: Observation): BlockerOfPolicy | undefined => clearestBlocker(seen, seen.verdicts);
 
 /** A workload whose pods still fail says the most. */
 function clearestBlocker(seen: Observation, workloads: readonly FailedWorkload[]): BlockerOfPolicy | undefined {
@@ -62,7 +62,9 @@ function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonl
   if (updated.length === 0) return [repair];
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
-  return [repair, `to try it again, ${uncordon}have a new pod of it start on an updated node`];
+  const doubted = updated.filter((each) => hasRecoveredThere(seen.harms ?? [], workload, each));
+  const except = doubted.length === 0 ? '' : ` other than ${namesOf(doubted)}, which may no longer have the version`;
+  return [repair, `to try it again, ${uncordon}have a new pod of it start on an updated node${except}`];
 }
 
 /** How to get an application back onto old nodes. New pods prefer updated nodes, so all of those need the cordon. */
@@ -75,7 +77,7 @@ function rescue({ context: { nodes }, witnesses }: Observation, pods: readonly P
 
 /** A workload that has failed for less than five minutes, and now seems to run. */
 export function calmingWorkload({ failedWorkloads, context }: Observation): BlockerOfPolicy | undefined {
-  const endOf = ({ wellSince = '' }: FailedWorkload): number => Date.parse(wellSince) + shortestRun;
+  const endOf = ({ wellSince }: FailedWorkload): number => (timeOf(wellSince) ?? -Infinity) + shortestRun;
   const workload = failedWorkloads.find((each) => each.stands !== true && context.time < endOf(each));
   if (workload === undefined) return undefined;
   const until = timestamp(endOf(workload));
@@ -95,12 +97,12 @@ export function takesFix({ context, progress, ill, verdicts }: Observation, each
   return (isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
 }
 
-const dueAt = ({ unattendedSince = '' }: FailedWorkload): number => Date.parse(unattendedSince) + alarmMilliseconds;
+const dueAt = ({ unattendedSince }: FailedWorkload): number => (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
 
 /** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
 export const verdictTimes = ({ findings, failedWorkloads, verdicts, context }: Observation): readonly number[] =>
   [
-    ...findings.map(({ until = NaN }) => until),
+    ...findings.flatMap(({ until }) => until ?? []),
     ...verdicts.map(dueAt),
     // The time of a failure that is under way is added up at each plan.
     ...failedWorkloads.filter((each) => each.failingSince ?? each.wellSince).map(() => context.time + minute / 4),
@@ -110,7 +112,7 @@ export const verdictTimes = ({ findings, failedWorkloads, verdicts, context }: O
 export function alarmOf(seen: Observation) {
   const { context, verdicts, progress } = seen;
   // A workload that began to run in time is only waited for.
-  const overdue = verdicts.filter((each) => context.time >= dueAt(each) && !(Date.parse(each.wellSince ?? '') <= dueAt(each)));
+  const overdue = verdicts.filter((each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each));
   const [first] = overdue;
   if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   const alarm = clearestBlocker(seen, overdue)!;

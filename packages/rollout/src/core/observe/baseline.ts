@@ -3,10 +3,12 @@ import { staysBecause } from '../../drain/pods.js';
 import { problemConditionsOf, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
+import type { Difference } from '../outcome.js';
 import type { Baseline } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { draDevices, lostDevices } from './dra-devices.js';
 import { isOfDaemonSet, lastingNameOf } from './pods.js';
+import { namedWorkloadOf } from './workload-names.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
 const maximumCharacters = 4000;
@@ -40,9 +42,20 @@ const hardTaints = ({ spec }: Node): readonly Taint[] =>
 
 const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;
 
+/** These say where a node is in its life, and report no fault. The last five are those of KEP-5683. */
+const lifeCycleConditions = [
+  'InPlaceUpdate',
+  'Terminating',
+  'MaintenancePlanned',
+  'MaintenanceInProgress',
+  'DrainInProgress',
+  'Drained',
+  'GracefulNodeShutdownInProgress',
+];
+
 const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTrue: boolean])[] =>
   (status?.conditions ?? [])
-    .filter(({ type, status: is }) => !['Ready', 'InPlaceUpdate', 'Terminating'].includes(type) && (is === 'True' || is === 'False'))
+    .filter(({ type, status: is }) => type !== 'Ready' && !lifeCycleConditions.includes(type) && (is === 'True' || is === 'False'))
     .map(({ type, status: is }) => [type, is === 'True'] as const)
     .sort(([a], [b]) => (a < b ? -1 : 1));
 
@@ -51,6 +64,9 @@ const isStatic = (pod: Pod): boolean => staysBecause(pod) === 'mirror' && pod.st
 /** Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only after a backoff. */
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
   pods.filter((pod) => (isOfDaemonSet(pod) || isStatic(pod)) && pod.metadata?.deletionTimestamp === undefined && !isReady(pod));
+
+const titleOfDaemon = (pod: Pod): string =>
+  isStatic(pod) ? `static pod ${podName(pod)}` : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`;
 
 /** The DRA part of a baseline. */
 function deviceCounts(devices: ReturnType<typeof draDevices>): Pick<NonNullable<Baseline['node']>, 'drivers' | 'untainted'> {
@@ -102,7 +118,7 @@ function taintsOfPool({ metadata }: Node): unknown {
 const keysOf = (taints: unknown): readonly unknown[] =>
   Array.isArray(taints) ? taints.map((taint: Partial<Taint> | null) => taint?.key) : [];
 
-export const notReady = 'the node is not ready';
+export const notReady: Difference = { text: 'the node is not ready' };
 
 /** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
 export function differences(
@@ -110,7 +126,7 @@ export function differences(
   { name: nodeName, node, settings }: RolloutNode,
   pods: readonly Pod[],
   { rules: { isCompared, mayChange }, resourceSlices }: StartContext,
-): readonly string[] {
+): readonly Difference[] {
   if (before === undefined || !isCompared) return [];
   if (!isReady(node)) return [notReady];
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');
@@ -120,16 +136,16 @@ export function differences(
   return [
     ...Object.entries(before.devices)
       .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
-      .map(([name, amount]) => `allocatable ${name} fell from ${amount} to ${amountOf(name)}`),
+      .map(([name, amount]) => ({ subject: name, text: `allocatable ${name} fell from ${amount} to ${amountOf(name)}` })),
     ...lostDevices(before, resourceSlices, nodeName, mayChange),
     ...conditionsOf(node)
       .filter(([type, isTrue]) => hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) && !mayChange(type))
-      .map(([type, isTrue]) => `condition ${type} is ${isTrue}`),
-    ...newTaints.filter(({ key }) => !wanted.includes(key)).map((taint) => `taint ${taintName(taint)} is new`),
+      .map(([type, isTrue]) => ({ subject: type, text: `condition ${type} is ${isTrue}` })),
+    ...newTaints
+      .filter(({ key }) => !wanted.includes(key))
+      .map((taint) => ({ subject: taint.key, text: `taint ${taintName(taint)} is new` })),
     ...unreadyDaemons(pods)
       .filter((pod) => !unready.includes(lastingNameOf(pod)) && !mayChange(lastingNameOf(pod)))
-      .map(
-        (pod) => `${isStatic(pod) ? `static pod ${podName(pod)}` : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`} is not ready`,
-      ),
+      .map((pod) => ({ subject: namedWorkloadOf(pod).name, text: `${titleOfDaemon(pod)} is not ready` })),
   ];
 }

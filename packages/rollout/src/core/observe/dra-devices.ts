@@ -3,6 +3,7 @@
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { factShapes } from '../../objects/shapes.js';
+import type { Difference } from '../outcome.js';
 import type { Baseline } from '../record/progress.js';
 
 interface Slice {
@@ -49,8 +50,13 @@ export function draDevices(slices: Slices, node: string, mayChange: MayChange): 
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The drivers that offer fewer devices than in the baseline, in words. */
-export function lostDevices(before: NonNullable<Baseline['node']>, slices: Slices, node: string, mayChange: MayChange): readonly string[] {
+/** The drivers that offer fewer devices than in the baseline. */
+export function lostDevices(
+  before: NonNullable<Baseline['node']>,
+  slices: Slices,
+  node: string,
+  mayChange: MayChange,
+): readonly Difference[] {
   const now = before.drivers && draDevices(slices, node, mayChange);
   if (now === undefined) return [];
   return Object.entries(before.drivers ?? {}).flatMap(([driver, allBefore]) => {
@@ -61,6 +67,7 @@ export function lostDevices(before: NonNullable<Baseline['node']>, slices: Slice
     if (to >= from || mayChange(driver)) return [];
     const [taint] = to < all ? taints.toSorted() : [];
     const tainted = taint === undefined ? '' : ` (${all - to} tainted, such as with ${taint})`;
-    return `the devices of DRA driver ${driver} fell from ${from} to ${to}${tainted}`;
+    const subject = taint === undefined || all < allBefore ? driver : taint.slice(0, taint.lastIndexOf(':'));
+    return { subject, text: `the devices of DRA driver ${driver} fell from ${from} to ${to}${tainted}` };
   });
 }

@@ -22,10 +22,10 @@ export function exposedIn({ exposed = [] }: Pick<RolloutProgress, 'exposed'>): (
 export function followExposed(context: StartContext, { exposed = [] }: RolloutProgress, accusing: readonly FailedWorkload[]) {
   if (accusing.length === 0) return undefined;
   const ill = accusing.flatMap(({ nodes }) => nodes);
-  const updatedAt = (each: RolloutNode | undefined): number => (each && successTime(each.marks)) ?? NaN;
-  const earliest = Math.min(...ill.map(context.nodeNamed).map(updatedAt).filter(Number.isFinite));
+  const updatedAt = (each: RolloutNode | undefined): number | undefined => each && successTime(each.marks);
+  const earliest = Math.min(...ill.flatMap((name) => updatedAt(context.nodeNamed(name)) ?? []));
   const hasVersion = (each: RolloutNode): boolean =>
-    each.state === 'done' && (context.isStanding !== true || each.isOfThisRollout === true || updatedAt(each) >= earliest);
+    each.state === 'done' && (context.isStanding !== true || each.isOfThisRollout === true || (updatedAt(each) ?? 0) >= earliest);
   const names = [...ill, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
   return [...new Set([...exposed, ...names.map(keyOf)])].slice(0, maximumExposed).sort();
 }

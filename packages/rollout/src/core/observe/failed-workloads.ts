@@ -2,8 +2,9 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { harmsSince, type Roles, type RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
+import type { Harm } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { crashedWithin, isActive, lastingNameOf, longestBackoff, startupAllowance, symptomOf } from './pods.js';
@@ -25,7 +26,10 @@ const isSighting = (finding: Finding): finding is Sighting => finding.wasWell ==
 /** A pod that is only slow has not failed yet. */
 export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean => hasError === true || stage === 'failed';
 
-const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
+export const isAllowed = ({ rules }: StartContext, { name, lastingName }: FailedWorkload): boolean =>
+  rules.mayChange(name) || rules.mayChange(lastingName);
+
+export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
 
 /** The workloads that stand against the version. */
 export const verdictsAmong = (
@@ -66,6 +70,8 @@ interface Facts {
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
   readonly isExposed: (node: string) => boolean;
+  readonly harms: readonly Harm[];
+  readonly roles: Roles;
 }
 
 /** What the pods on updated nodes show about one workload. */
@@ -86,7 +92,7 @@ export function followFailedWorkloads(context: StartContext, stored: readonly Fa
   const followed = [...stored.filter((each) => !accepted.includes(each)), ...added.sort((a, b) => (a.name < b.name ? -1 : 1))].flatMap(
     (workload) => {
       const pods = podsOf(workload).filter(runsOnTarget(context, workload, facts));
-      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods }, facts.witnesses) ?? [];
+      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods }, facts) ?? [];
     },
   );
   return [...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads), ...accepted];
@@ -103,34 +109,44 @@ function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload)
   return (workload) => (byNamespace().get(workload.name.split('/')[0]!) ?? []).filter((pod) => isActive(pod) && isPodOf(workload, pod));
 }
 
+/** Whether the workload has recovered on this node before, and now fails on others. That host may no longer have the version. */
+export const hasRecoveredThere = (harms: readonly Harm[], { name, nodes }: FailedWorkload, each: RolloutNode): boolean =>
+  !nodes.includes(each.name) && harmsSince(harms, each).some(({ node, subject }) => node === each.name && subject === name);
+
 /**
  * Returns a function that says whether a pod is on a node with the pool's target. In a standing pool, a host that has not asked for the
  * update is done too, and counts only if the pool has gone back to what that host runs.
  */
-function runsOnTarget({ nodeNamed, isStanding }: StartContext, { hasNewTarget, nodes, stands }: FailedWorkload, facts: Facts) {
+function runsOnTarget({ nodeNamed, isStanding }: StartContext, workload: FailedWorkload, facts: Facts) {
+  const { hasNewTarget, nodes, stands } = workload;
   const hasFix = (each: RolloutNode | undefined): boolean => each === undefined || each.isOfThisRollout === true;
   const isReplaced = hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
-  const hasVersion = (name: string): boolean => (stands === true ? facts.isExposed(name) : !facts.witnesses.isOld(name));
+  const hasVersion = (each: RolloutNode): boolean => (stands === true ? facts.isExposed(each.name) : facts.witnesses.isNew(each));
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
-    return each?.state === 'done' && each.isReady && (isStanding !== true || isReplaced || hasVersion(each.name));
+    if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) return false;
+    return isStanding !== true || isReplaced || hasVersion(each);
   };
 }
 
 /** Undefined if nothing is held against the version any more. */
-function follow(context: StartContext, before: FailedWorkload, evidence: Evidence, witnesses: Witnesses): FailedWorkload | undefined {
-  const { rules, time, now } = context;
+function follow(
+  context: StartContext,
+  before: FailedWorkload,
+  evidence: Evidence,
+  { witnesses, roles }: Facts,
+): FailedWorkload | undefined {
+  const { time, now } = context;
   const failing = evidence.sightings.filter(isFailing);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
-  const isAllowed = rules.mayChange(before.name) || rules.mayChange(before.lastingName);
-  if (isAllowed || (nodes.length === 0 && seenOn.length > 0)) return undefined;
+  if (isAllowed(context, before) || (nodes.length === 0 && seenOn.length > 0)) return undefined;
   if (failing.length === 0 && witnesses.failsOnOldNodes(before.witness, before.trouble)) return undefined;
 
   const wellSince = seemsWell(before, evidence) ? (before.wellSince ?? now) : undefined;
   // One that runs out of memory is ready for minutes between two crashes.
   const hasRecovered = evidence.pods.some((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
-  if (hasRecovered && time >= Date.parse(wellSince ?? '') + shortestRun) return undefined;
+  if (hasRecovered && wellSince !== undefined && time >= Date.parse(wellSince) + shortestRun) return undefined;
 
   const failedFor = (before.failedFor ?? 0) + Math.max(0, time - Date.parse(before.failingSince ?? now));
   const stands = before.stands === true || failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
@@ -140,7 +156,7 @@ function follow(context: StartContext, before: FailedWorkload, evidence: Evidenc
   if (!stands && failing.length === 0) return { ...common, failedFor };
   if (!stands) return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
 
-  if (isBeingFixed(context, common, evidence)) return { ...common, stands };
+  if (isBeingFixed(context, common, evidence, roles)) return { ...common, stands };
   return { ...common, stands, unattendedSince: before.unattendedSince ?? now, trials: before.trials, notified: before.notified };
 }
 
@@ -149,10 +165,9 @@ const seemsWell = ({ nodes }: FailedWorkload, { sightings, pods }: Evidence): bo
   pods.some(isReady) && !sightings.some((each) => isFailing(each) || nodes.includes(each.node.name));
 
 /** Whether a node is taking a fix, or the workload is starting on one that has a new target. */
-function isBeingFixed(context: StartContext, { hasNewTarget, nodes }: FailedWorkload, { pods }: Evidence): boolean {
-  const { progress, nodeNamed, time } = context;
-  const tried = progress?.trial?.givesBack === true ? progress.trial.node : undefined;
-  const isUpdating = (each: RolloutNode | undefined): boolean => each?.state === 'updating' && each.name !== tried;
+function isBeingFixed(context: StartContext, { hasNewTarget, nodes }: FailedWorkload, { pods }: Evidence, { retried }: Roles): boolean {
+  const { nodeNamed, time } = context;
+  const isUpdating = (each: RolloutNode | undefined): boolean => each?.state === 'updating' && each.name !== retried;
   if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
   const symptoms = pods.map((pod) => symptomOf(pod, time, undefined));
   return context.nodes.some(isUpdating) || symptoms.some((each) => each === undefined || !isFailing(each));

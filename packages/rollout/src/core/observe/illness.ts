@@ -1,21 +1,22 @@
 // Which of the recently updated nodes are ill. While one is, no other node starts and the rollout does not end.
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { isDead } from '../../node/heartbeats.js';
-import { successTime } from '../../node/history.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { isReady, lazy, own } from '../../objects/helpers.js';
-import { day, timestamp } from '../../objects/time.js';
+import { own } from '../../objects/helpers.js';
+import { timeOf, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
+import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
+import { notReady } from './baseline.js';
 import { exposedIn } from './exposed.js';
 import { followFailedWorkloads, verdictsAmong } from './failed-workloads.js';
+import { followHarms, signsOfHarm } from './harms.js';
+import { isNodeDown, isRecent } from './known-versions.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
-import { type Tracking, worseIn } from './tracks.js';
-import { belongsToNode, type Finding } from './witnesses.js';
+import { isLateOutage, type Tracking, worseIn } from './tracks.js';
+import { belongsToNode, type Finding, type Witnesses } from './witnesses.js';
 import { isPodOf } from './workload-names.js';
 
 export interface Health {
@@ -26,6 +27,9 @@ export interface Health {
   readonly failedWorkloads: readonly FailedWorkload[];
   /** Those of them that stand against the version. */
   readonly verdicts: readonly FailedWorkload[];
+  readonly harms: RolloutProgress['harms'];
+  /** Some of that is not over. */
+  readonly isHarmed: boolean;
 }
 
 /** An outage must not fill the record. */
@@ -33,53 +37,30 @@ const maximumIll = 100;
 
 const takesFix = { stage: 'slow', cause: 'the update that may end its illness has not finished' } as const;
 
-/** Whether the node was updated in the running rollout or in the last 24 hours. */
-export function isRecent(context: StartContext, each: RolloutNode): boolean {
-  const { progress, memory, isNewRollout } = context;
-  const isRolling = progress !== undefined && isNewRollout !== true;
-  return (isRolling && each.isOfThisRollout === true) || isOfLastDay(context, progress ?? memory, each);
-}
-
-/** Whether the node was updated in the last 24 hours. While a verdict stands, no update grows old. */
-export function isOfLastDay(context: StartContext, memory: PoolMemory | undefined, { marks: found }: RolloutNode): boolean {
-  const [oldest] = verdictsAmong(context, memory?.failedWorkloads);
-  return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - (successTime(found) ?? 0) < day;
-}
-
-/** Returns a function that says whether a node is without the update. In a standing pool, that includes hosts that have not asked yet. */
-export function oldNodes(context: StartContext, progress: RolloutProgress, tracks: readonly Track[]): (name: string) => boolean {
-  const isExposed = exposedIn(progress);
-  const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
-  const members = lazy(() => new Map((context.members ?? context.nodes).map((each) => [each.name, each])));
-  return (name) => {
-    const each = members().get(name);
-    if (each === undefined || !isReady(each.node) || touched.has(name) || own(progress.ill, name) !== undefined || isExposed(name))
-      return false;
-    if (each.state === 'done' || each.state === 'leaving') return context.isStanding === true && !isRecent(context, each);
-    return each.state === 'waiting' || each.isUntouched === true;
-  };
-}
-
 /** @param context without kept slots */
 export function observeHealth(context: StartContext, progress: RolloutProgress, tracking: Tracking): Health {
   const { members = [], setAside, nodeNamed } = context;
-  const { tracks, witnesses } = tracking;
+  const { tracks, witnesses, roles } = tracking;
   const isExposed = exposedIn(progress);
-  const isJudged = (each: RolloutNode): boolean =>
-    (own(progress.ill, each.name) !== undefined || tracks.has(each.name) || isExposed(each.name) || isRecent(context, each)) &&
-    !setAside?.has(each.name) &&
-    !each.isGoing &&
-    each.isLent !== true &&
-    whyBeingRemoved(each.node) === undefined;
+  const wasIll = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
+  const isWatched = (each: RolloutNode): boolean => {
+    if (wasIll(each) || tracks.has(each.name)) return true;
+    return (isExposed(each.name) || isRecent(context, each)) && !isLateOutage(context, progress, roles, each);
+  };
+  const counts = (each: RolloutNode): boolean =>
+    !setAside?.has(each.name) && !each.isGoing && each.isLent !== true && whyBeingRemoved(each.node) === undefined;
+  const isJudged = (each: RolloutNode): boolean => isWatched(each) && counts(each);
   // A forecast has no members, and only its canaries count.
   const judged = (members.length > 0 ? members : progress.canaries.flatMap((name) => nodeNamed(name) ?? [])).filter(isJudged);
-  const wasIll = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
-  const found = judged.flatMap((node): readonly Finding[] => {
+  const onJudged = judged.flatMap((node): readonly Finding[] => {
     const { name, state, phase } = node;
     const isAway = (state === 'updating' || state === 'failed' || holdsSlot(phase)) && !tracking.keptSlots.has(name);
     if (isAway) return wasIll(node) ? [{ ...takesFix, node }] : [];
     return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
   });
+  const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
+  const joined = hasMovedPods ? members.filter((each) => witnesses.mayBeNew(each) && !isWatched(each) && counts(each)) : [];
+  const found = [...onJudged, ...joined.flatMap((each) => movedPodsOn(each, witnesses))];
 
   const updated = judged.filter(({ state }) => state === 'done');
   const failedWorkloads = followFailedWorkloads(context, progress.failedWorkloads ?? [], {
@@ -87,6 +68,8 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
     witnesses,
     updated,
     isExposed,
+    harms: progress.harms ?? [],
+    roles,
   });
   const verdicts = verdictsAmong(context, failedWorkloads);
   // A pod that crashes again and again never shows five minutes of failure by itself.
@@ -98,7 +81,10 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
     ...verdicts.flatMap(({ nodes }) => nodes).filter((name) => judged.some((each) => each.name === name)),
   ]);
   const names = [...ill].sort().slice(0, maximumIll);
+  const signs = signsOfHarm(context, progress, { findings, verdicts, updated });
   return {
+    harms: followHarms(context, progress, signs, witnesses),
+    isHarmed: signs.length + ill.size + verdicts.length > 0,
     updated,
     findings,
     failedWorkloads,
@@ -107,36 +93,39 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
   };
 }
 
+/** A node that has joined is not judged. But our drains send pods there, and must not go on while those fail. */
+const movedPodsOn = (node: RolloutNode, witnesses: Witnesses): readonly Finding[] =>
+  witnesses.against(node.name).flatMap((each) => (each.wasWell && witnesses.isMissed(each.pod) ? { ...each, node } : []));
+
 function findingsOn(
   context: StartContext,
   progress: RolloutProgress,
   { tracks, keptSlots, witnesses }: Tracking,
   each: RolloutNode,
 ): readonly Omit<Finding, 'node'>[] {
-  const { rules, time, heartbeats, isStanding = false } = context;
-  const { name, node, state } = each;
-  const [track, keptSlot, wasIll] = [tracks.get(name), keptSlots.get(name), own(progress.ill, name) !== undefined];
-  const failed = (cause: string | undefined) => (cause === undefined ? [] : [{ stage: 'failed', cause } as const]);
-  const isCompared = rules.isCompared || progress.canaries.includes(name);
+  const { rules, time, isStanding = false } = context;
+  const { name, state } = each;
+  const track = tracks.get(name);
+  const keptSlot = keptSlots.get(name);
+  const wasIll = own(progress.ill, name) !== undefined;
+  const failed = (cause: string | undefined, subjects?: readonly string[]) =>
+    cause === undefined ? [] : [{ stage: 'failed', cause, subjects } as const];
+  const isCanary = progress.canaries.includes(name);
+  const isCompared = rules.isCompared || isCanary;
   // A node is often worse for a moment after its update, until its own pods have started.
-  const isSettled =
-    wasIll || keptSlot?.isFailed === true || (!keptSlot?.isCheck && time - Date.parse(track?.since ?? '') > startupAllowance);
+  const worseFor = time - (timeOf(track?.since) ?? time);
+  const isSettled = wasIll || keptSlot?.isFailed === true || (!keptSlot?.isCheck && worseFor > startupAllowance);
   if (keptSlot?.code === 'NODE_LOST') return [];
-  if (!isReady(node) || isDead(heartbeats, name))
-    return isCompared && (keptSlot === undefined || isSettled) ? failed('the node is not ready') : [];
+  if (isNodeDown(context, each)) return isCompared && (keptSlot === undefined || isSettled) ? failed(notReady.text) : [];
   // Without a memory of the last rollout, nothing tells its harm from older trouble.
   if (state === 'waiting' && track === undefined && !wasIll && !isStanding && progress.exposed === undefined) return [];
   const testimonies = witnesses
     .against(name, track)
     .filter(({ pod, stage }) => (isCompared || !belongsToNode(pod)) && (state !== 'waiting' || wasIll || stage === 'failed'));
   const worse = track?.state === 'waiting' && wasIll ? worseIn(context, witnesses, track, each)[0] : undefined;
-  const startedAt = Date.parse(track?.startedAt ?? '');
-  const rejected = progress.canaries.includes(name) ? witnesses.judged(name, track) : [];
-  const ofNode = [
-    ...failed(isSettled && keptSlot ? `it ${keptSlot.cause}` : worse),
-    ...failed(rejectionProblem(rejected, startedAt, time)),
-  ];
-  return [...ofNode, ...testimonies];
+  const ofNode = isSettled && keptSlot ? failed(`it ${keptSlot.cause}`, keptSlot.subjects) : failed(worse?.text);
+  const rejection = isCanary && track ? rejectionProblem(witnesses.judged(name, track), Date.parse(track.startedAt), time) : undefined;
+  return [...ofNode, ...failed(rejection), ...testimonies];
 }
 
 /** Says what was seen. A workload that stands against the version has a blocker of its own. */
@@ -146,7 +135,7 @@ export function illnessBlocker({ node: { name }, pod, stage, cause, until }: Fin
   const ofNode = `${isCanary ? `canary ${name} is unhealthy` : `${name} is ill since its update`}: ${cause}`;
   const repair = `repair ${pod === undefined ? 'it' : 'the applications'}, or give the pool a fixed version`;
   const wayOut = advice({ type: 'accept', node: name, intro: `${repair}; to go on with the node as it is,` });
-  const end = until === undefined || Number.isNaN(until) ? undefined : timestamp(until);
+  const end = until === undefined ? undefined : timestamp(until);
   const wait = { help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${end} at the latest`}`, until: end };
   const shownAs = stage === 'starting' ? 'STARTING' : undefined;
   const found: Blocker =

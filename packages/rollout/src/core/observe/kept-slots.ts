@@ -1,6 +1,6 @@
 // Why a node that is back keeps its slot, and from when it counts as failed.
 import { successTime } from '../../node/history.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { minute, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
 import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/checks.js';
 import { awaitedHook } from '../calls/hooks.js';
@@ -14,8 +14,8 @@ export type Outcome = readonly [track?: Track, keptSlot?: KeptSlot];
 
 /** Whether the node reported its success so recently that its kubelet, devices and own pods may still be starting. */
 export function isJustBack({ marks: found }: Pick<RolloutNode, 'marks'>, time: number): boolean {
-  const reportedAt = found.results.includes('successful') ? Date.parse(found.attempt?.ended ?? '') : NaN;
-  return [reportedAt, successTime(found) ?? NaN].some((each) => Math.abs(time - each) <= startupAllowance);
+  const reportedAt = found.results.includes('successful') ? timeOf(found.attempt?.ended) : undefined;
+  return [reportedAt, successTime(found)].some((each) => each !== undefined && Math.abs(time - each) <= startupAllowance);
 }
 
 /** Checks that have begun go on while the hooks learn that the node has failed by them, or has recovered. */

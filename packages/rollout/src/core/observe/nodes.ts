@@ -38,9 +38,9 @@ export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts)
 export const drainStartOf = ({ selection, node, marks: found }: NodeFacts): string | undefined =>
   selection === 'handed-over' ? conductedSince(node) : found.claim?.since;
 
-/** When the first pod may be evicted, in milliseconds. The timeouts of a drain count from there. NaN if we do not drain the node. */
-export function evictionStartOf(each: NodeFacts, time: number): number {
-  const begun = Date.parse(drainStartOf(each) ?? '');
+/** When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts count from there. */
+export function evictionStartOf(each: NodeFacts, since: string, time: number): number {
+  const begun = Date.parse(since);
   // A node that is down does not wait.
   return Math.max(begun, Math.min(endOfDelay(each.node) ?? begun, time));
 }

@@ -11,6 +11,7 @@ import {
   wasEndedByReboot,
 } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
+import type { Rules } from '../../policy/rules.js';
 
 /** A pod that is merely starting must not restart a soak. */
 export const startupAllowance = 5 * minute;
@@ -18,6 +19,8 @@ export const startupAllowance = 5 * minute;
 export const loadingAllowance = 30 * minute;
 /** The kubelet takes a container for recovered after this long without a crash. */
 export const longestBackoff = 10 * minute;
+/** How long a workload has to run well on a version, until it no longer speaks against it. */
+export const provingTime = ({ soak }: Rules): number => Math.max(120 * minute, soak);
 /** One rejection may be a race between the scheduler and the kubelet. This many in a row are not. */
 const lastingRejections = 3;
 
@@ -73,6 +76,11 @@ export interface Symptom {
 }
 
 const usualWaits = ['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff'];
+
+/** The kubelet's reasons for an image that it cannot get (pkg/kubelet/images/types.go). */
+const imageErrors = ['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull', 'ImageInspectError', 'InvalidImageName'];
+
+export const lacksImage = (pod: Pod): boolean => containersOf(pod).some(({ state }) => imageErrors.includes(state?.waiting?.reason ?? ''));
 
 /** Why a container does not run, unless it is merely starting. */
 function errorOf({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {

@@ -1,52 +1,82 @@
-// A standing pool judges its nodes for a day after their update. By then applications break for reasons of their own, so one that has run
-// well on the version for two hours no longer testifies against it.
+// Applications break for reasons of their own. So one that has run well on the version for long enough no longer testifies against it.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime } from '../../node/history.js';
-import { findCondition, isReady } from '../../objects/helpers.js';
+import { findCondition, isReady, own } from '../../objects/helpers.js';
 import { landedAt } from '../../objects/pod-status.js';
-import { minute } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { timeOf } from '../../objects/time.js';
+import { harmsSince, hasShownHarm, type RolloutNode } from '../node.js';
+import { unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { isRecent } from './illness.js';
-import { containersOf, crashedWithin, longestBackoff, shouldBeReady } from './pods.js';
+import { verdictsAmong } from './failed-workloads.js';
+import { isRecent, kernelOf } from './known-versions.js';
+import { containersOf, crashedWithin, longestBackoff, provingTime, shouldBeReady } from './pods.js';
 import { witnessKey } from './witnesses.js';
+import { namedWorkloadOf } from './workload-names.js';
 
-const proofMilliseconds = 120 * minute;
 /** A container that crash-loops for two hours has more restarts than this, and may have been ready for a moment after each. */
 const restartsOfLongLoop = 20;
 /** This keeps the record small. */
 const maximumProven = 1000;
 
-const updatedAt = ({ marks }: RolloutNode): number => successTime(marks) ?? Infinity;
-
-/** The last time at which the pod is known to have been well. NaN if there is none. */
-function lastWell(pod: Pod, time: number): number {
-  if (isReady(pod)) return crashedWithin(pod, longestBackoff, time) ? NaN : time;
-  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) return NaN;
-  return Math.min(time, Date.parse(findCondition(pod, 'Ready')?.lastTransitionTime ?? ''));
+/** A node that we have updated. Times are milliseconds. */
+interface Update {
+  readonly node: RolloutNode;
+  readonly endedAt: number;
+  /** What has run on this node has run on the version of all nodes that were updated up to this time. */
+  readonly covers: number;
 }
 
-/** Adds the workloads that have run for long enough on a node of a completed rollout. */
-export function provenWorkloads(context: StartContext, { proven, failedWorkloads = [] }: RolloutProgress): RolloutProgress['proven'] {
-  const { members = [], podsOn, time } = context;
-  if (context.isStanding !== true) return undefined;
-  const recent = members.filter((each) => updatedAt(each) < Infinity && isRecent(context, each));
-  if (recent.length === 0) return members.length === 0 ? proven : undefined;
-  const earliest = Math.min(...recent.map(updatedAt));
-  const endOfRollout = Math.max(...recent.filter((each) => each.isOfThisRollout === true).map(updatedAt));
-  const found = new Map(Object.entries(proven ?? {}).filter(([, covered]) => covered >= earliest));
-  const failing = new Set(failedWorkloads.filter((each) => each.stands === true || each.failingSince).map(({ witness }) => witness));
+/** A round of reboots can last for longer than a kernel, so a node does not speak for later ones with another kernel. */
+function recentUpdates(context: StartContext): readonly Update[] {
+  const { members = [], isStanding = false } = context;
+  const found = members.flatMap((node) => {
+    const endedAt = isStanding || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
+    return endedAt !== undefined && isRecent(context, node) ? { node, endedAt } : [];
+  });
+  const lastByKernel = new Map<string | undefined, number>();
+  for (const { node, endedAt } of found)
+    if (node.isOfThisRollout === true) lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
+  return found.map(({ node, endedAt }) => ({ node, endedAt, covers: node.isOfThisRollout ? lastByKernel.get(kernelOf(node))! : endedAt }));
+}
 
-  for (const each of recent) {
-    const isOfLastRollout = each.isOfThisRollout === true;
-    const isStillRolling = isOfLastRollout && context.progress !== undefined;
-    if (isStillRolling || time - updatedAt(each) < proofMilliseconds) continue;
-    const covered = isOfLastRollout ? endOfRollout : updatedAt(each);
-    for (const pod of podsOn(each.name).filter(shouldBeReady)) {
+/** The last time at which the pod is known to have been well. */
+function lastWell(pod: Pod, time: number): number | undefined {
+  if (isReady(pod)) return crashedWithin(pod, longestBackoff, time) ? undefined : time;
+  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) return undefined;
+  const unreadyAt = timeOf(findCondition(pod, 'Ready')?.lastTransitionTime);
+  return unreadyAt === undefined ? undefined : Math.min(time, unreadyAt);
+}
+
+/**
+ * Brings the proven workloads up to date.
+ *
+ * @param soaking these canaries prove nothing yet: a crash has to restart their soak, however long that has taken
+ */
+export function provenWorkloads(context: StartContext, progress: RolloutProgress, soaking: readonly string[]): RolloutProgress['proven'] {
+  const { members = [], podsOn, rules, time } = context;
+  const { proven = {}, failedWorkloads = [], harms = [], ill } = progress;
+  if (members.length === 0) return progress.proven;
+  const updates = recentUpdates(context);
+  const earliest = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
+  const coverOf = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
+  const lasting = Object.entries(proven).filter(([, covered]) => covered >= earliest);
+  const found = new Map(lasting.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
+  for (const { witness } of verdictsAmong(context, failedWorkloads)) found.delete(witness);
+  // The record does not say where a workload has proved itself. If that was on another node, it is added again below.
+  for (const pod of unanswered(harms).flatMap(({ node }) => (node === undefined ? [] : podsOn(node)))) found.delete(witnessKey(pod));
+
+  const failing = new Set(failedWorkloads.filter((each) => each.stands === true || each.failingSince).map(({ witness }) => witness));
+  const needed = provingTime(rules);
+  for (const { node, endedAt, covers } of updates) {
+    if (time - endedAt < needed || soaking.includes(node.name) || own(ill, node.name) !== undefined || hasShownHarm(harms, node)) continue;
+    // A person who takes the version off one host may do so on all that had it then.
+    const harmed = harmsSince(harms, node).map(({ subject }) => subject);
+    for (const pod of podsOn(node.name).filter(shouldBeReady)) {
       const key = witnessKey(pod);
-      if ((found.get(key) ?? 0) >= covered || failing.has(key)) continue;
-      if (lastWell(pod, time) - Math.max(landedAt(pod), updatedAt(each)) >= proofMilliseconds) found.set(key, covered);
+      if ((found.get(key) ?? 0) >= covers || failing.has(key) || harmed.includes(namedWorkloadOf(pod).name)) continue;
+      const wellUntil = lastWell(pod, time);
+      if (wellUntil !== undefined && wellUntil - Math.max(landedAt(pod), endedAt) >= needed) found.set(key, covers);
     }
   }
   const kept = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);

@@ -3,13 +3,15 @@ import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { hasShownLife, isDead } from '../../node/heartbeats.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { isReady, nameOf } from '../../objects/helpers.js';
-import type { RolloutNode } from '../node.js';
-import { hasSoaked, type RolloutProgress, type Track } from '../record/progress.js';
-import type { KeptSlot } from '../outcome.js';
+import { isReady, nameOf, own } from '../../objects/helpers.js';
+import { timeOf } from '../../objects/time.js';
+import type { Roles, RolloutNode } from '../node.js';
+import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
+import type { Difference, KeptSlot } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { baselineOf, differences, notReady } from './baseline.js';
 import { isFailing } from './failed-workloads.js';
+import { isOfLastDay, wentDownLate } from './known-versions.js';
 import { isActive, rejectionProblem, symptomOf } from './pods.js';
 import { checkedBack, heldBack, type Outcome, probesAfter, keptUntil } from './kept-slots.js';
 import type { Witnesses } from './witnesses.js';
@@ -23,21 +25,24 @@ export interface Tracking {
   readonly tracks: ReadonlyMap<string, Track>;
   readonly keptSlots: ReadonlyMap<string, KeptSlot>;
   readonly witnesses: Witnesses;
+  readonly roles: Roles;
 }
+
+type Known = Pick<Tracking, 'witnesses' | 'roles'>;
 
 const uidOf = ({ node }: RolloutNode): string => node.metadata?.uid ?? '';
 const roleOf = ({ node }: RolloutNode) => ({ isControlPlane: isControlPlaneNode(node) });
 
 /** Follows each node from its slot until it is back and no worse than before. */
-export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[], witnesses: Witnesses): Tracking {
+export function trackNodes(context: StartContext, progress: RolloutProgress, stored: readonly Track[], known: Known): Tracking {
   const tracks = new Map<string, Track>();
   const keptSlots = new Map<string, KeptSlot>();
-  for (const before of [...stored, ...adopt(context, progress, stored)]) {
-    const [track, keptSlot] = follow(context, progress, before, witnesses);
+  for (const before of [...stored, ...adopt(context, progress, stored, known.roles)]) {
+    const [track, keptSlot] = follow(context, progress, before, known);
     if (track !== undefined) tracks.set(track.name, track);
     if (keptSlot !== undefined) keptSlots.set(before.name, keptSlot);
   }
-  return { tracks, keptSlots, witnesses };
+  return { tracks, keptSlots, ...known };
 }
 
 /** The track of a node that gets its slot. One that is still worse from an earlier update keeps the baseline from before that. */
@@ -61,14 +66,14 @@ export function createRoomCheck(tracks: Iterable<Track>): (track: Track) => bool
 }
 
 /** Tracks for updates that something else started, or an earlier release, and for updated nodes that are no longer ready. */
-function adopt(context: StartContext, { canaries }: RolloutProgress, stored: readonly Track[]): readonly Track[] {
+function adopt(context: StartContext, progress: RolloutProgress, stored: readonly Track[], roles: Roles): readonly Track[] {
   const known = new Set(stored.map(({ name }) => name));
   const unknown = (nodes: readonly RolloutNode[]) => nodes.filter(({ node }) => !known.has(nameOf(node)) && known.add(nameOf(node)));
   const trackOf = (found: RolloutNode, state: Track['state']): Track =>
     found.isUntouched === true
       ? newTrack(context, found)
       : { name: nameOf(found.node), uid: uidOf(found), startedAt: context.now, state, ...roleOf(found) };
-  const back = canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
+  const back = progress.canaries.flatMap((name) => context.nodeNamed(name) ?? []).filter(({ state }) => state === 'done');
   const running = context.nodes.filter(({ state }) => state === 'updating' || state === 'failed');
   const down = context.nodes.filter(
     ({ state, isOfThisRollout, isLent, node }) =>
@@ -79,13 +84,22 @@ function adopt(context: StartContext, { canaries }: RolloutProgress, stored: rea
     ...unknown(back).map((found) => trackOf(found, 'back')),
     ...unknown(running).map((found) => trackOf(found, 'updating')),
     ...unknown(down)
+      .filter((each) => !isLateOutage(context, progress, roles, each))
       .slice(0, Math.max(0, room))
       .map((found) => trackOf(found, 'unhealthy')),
   ];
   return adopted.length === 0 ? [] : adopted.filter(createRoomCheck(stored));
 }
 
-function follow(context: StartContext, progress: RolloutProgress, track: Track, witnesses: Witnesses): Outcome {
+/** Whether the loss of a node counts even after its 24 hours. */
+const isStillWatched = ({ ill }: PoolMemory, { soaking, onTrial }: Roles, name: string, isControlPlane = false): boolean =>
+  isControlPlane || own(ill, name) !== undefined || soaking.includes(name) || onTrial.includes(name);
+
+/** Whether an updated node is down for reasons of its own. It then only counts against the limit, like any node that is down. */
+export const isLateOutage = (context: StartContext, memory: PoolMemory, roles: Roles, each: RolloutNode): boolean =>
+  each.state === 'done' && wentDownLate(context, memory, each) && !isStillWatched(memory, roles, each.name, isControlPlaneNode(each.node));
+
+function follow(context: StartContext, progress: RolloutProgress, track: Track, { witnesses, roles }: Known): Outcome {
   const { name, state, hasFailed } = track;
   const removal = context.removalOf?.(name, track.uid);
   const isWell = state === 'back' || state === 'waiting' || (state === 'updating' && hasFailed !== true);
@@ -93,12 +107,13 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   if (context.setAside?.get(name)?.as === 'repair') return [track];
   if (context.setAside?.has(name) || removal === 'elsewhere' || (removal === 'intended' && isWell)) return [];
   const found = context.nodeNamed(name);
-  if (found === undefined) return followAbsent(context, progress, track);
+  if (found === undefined) return followAbsent(context, progress, roles, track);
   // The other pool may change what the baseline holds.
   if (found.isLent === true) return state === 'back' ? [{ ...track, baseline: undefined }] : [];
-  const isSuccessor = uidOf(found) !== track.uid || state === 'lost' || state === 'lost-later';
-  if (isSuccessor && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
-    return followAbsent(context, progress, track, found);
+  const isNamesake = uidOf(found) !== track.uid || state === 'lost' || state === 'lost-later';
+  if (isNamesake && (found.state === 'waiting' || (found.state === 'done' && found.hasSuccess !== true)))
+    return followAbsent(context, progress, roles, track, found);
+  if (state === 'back' && isLateOutage(context, progress, roles, found)) return [];
   const present: Track = {
     ...track,
     ...roleOf(found),
@@ -115,15 +130,15 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
   }
   const isCompared = found.state === 'done' || found.isReturning === true;
   if (isCompared && worse.length > 0) {
+    const texts = worse.map(({ text }) => text);
+    const subjects = worse.flatMap(({ subject }) => subject ?? []);
     const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
-    const lacks = `${worse.slice(0, 3).join(', ')}${others}`;
+    const lacks = `${texts.slice(0, 3).join(', ')}${others}`;
     const [held, keptSlot] = heldBack(context, track, present, `is worse than before its update: ${lacks}`);
-    return [
-      held,
-      keptSlot.isStarting === true ? { ...keptSlot, cause: `is back from its update, and still starting: ${lacks}` } : keptSlot,
-    ];
+    const cause = keptSlot.isStarting === true ? `is back from its update, and still starting: ${lacks}` : keptSlot.cause;
+    return [held, { ...keptSlot, cause, subjects }];
   }
-  if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isSuccessor && { startedAt: context.now }) }];
+  if (found.state !== 'done') return [{ ...present, state: 'updating', ...(isNamesake && { startedAt: context.now }) }];
   const unchecked = state === 'back' || state === 'unhealthy' ? undefined : checkedBack(context, track, present);
   if (unchecked !== undefined) return unchecked;
   const isIll = (): boolean =>
@@ -134,7 +149,7 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
 }
 
 /** An updated node that goes down later counts as away, which holds up further starts. With none left, it holds up the end instead. */
-export function worseIn(context: StartContext, witnesses: Witnesses, track: Track, found: RolloutNode): readonly string[] {
+export function worseIn(context: StartContext, witnesses: Witnesses, track: Track, found: RolloutNode): readonly Difference[] {
   const [{ podsOn, rules, nodes, time, heartbeats }, { name, state, baseline }] = [context, track];
   const wasWell = state === 'back' || state === 'unhealthy';
   const counts = (pod: Pod): boolean => {
@@ -144,37 +159,35 @@ export function worseIn(context: StartContext, witnesses: Witnesses, track: Trac
     return isDue && !isReady(pod) && !witnesses.isExcused(pod, kind, track);
   };
   const isAlive = wasWell ? !isDead(heartbeats, name) : hasShownLife(heartbeats, found.node, found.marks);
-  if (!isAlive && rules.isCompared && baseline?.node !== undefined) return ['its kubelet has not renewed its Lease'];
+  if (!isAlive && rules.isCompared && baseline?.node !== undefined) return [{ text: 'its kubelet has not renewed its Lease' }];
   if (baseline !== undefined) return differences(baseline, found, podsOn(name).filter(counts), context);
   const isDown = rules.isCompared && found.state === 'done' && !isReady(found.node);
   return isDown && nodes.every(({ state }) => state !== 'waiting') ? [notReady] : [];
 }
 
-/** The tracked node does not exist. `successor` has its name, but nothing shows that it has the update. */
-function followAbsent(context: StartContext, progress: RolloutProgress, track: Track, successor?: RolloutNode): Outcome {
-  if (track.state === 'waiting' || (track.state === 'back' && !isMissed(context, progress, track, successor))) return [];
+/** The tracked node does not exist. `namesake` has its name, but nothing shows that it has the update. */
+function followAbsent(context: StartContext, progress: RolloutProgress, roles: Roles, track: Track, namesake?: RolloutNode): Outcome {
+  if (track.state === 'waiting' || (track.state === 'back' && !isMissed(context, progress, roles, track, namesake))) return [];
   const state = track.state === 'updating' || track.state === 'lost' ? 'lost' : 'lost-later';
   const since = track.since ?? context.now;
   const deadline = state === 'lost' ? context.deadlineOf?.(track.startedAt, since) : undefined;
   const end = track.hasFailed === true ? -Infinity : (deadline ?? Date.parse(since) + context.rules.recovery);
   const when = state === 'lost' ? 'during its update' : 'after its update, and was not known to be healthy';
-  const cause = `disappeared ${when}${successor === undefined ? '' : ', and has registered again without proof of that update'}`;
-  const keptSlot = { ...keptUntil(context, 'NODE_LOST', cause, end), isAbsent: successor === undefined };
-  return [{ ...track, uid: successor === undefined ? track.uid : uidOf(successor), state, since, hasFailed: keptSlot.isFailed }, keptSlot];
+  const cause = `disappeared ${when}${namesake === undefined ? '' : ', and has registered again without proof of that update'}`;
+  const keptSlot = { ...keptUntil(context, 'NODE_LOST', cause, end), isAbsent: namesake === undefined };
+  return [{ ...track, uid: namesake === undefined ? track.uid : uidOf(namesake), state, since, hasFailed: keptSlot.isFailed }, keptSlot];
 }
 
 /** Whether a node that was healthy when it was last seen counts as lost all the same. */
-function isMissed(
-  { removalOf, nodes, rules }: StartContext,
-  progress: RolloutProgress,
-  { name, uid }: Track,
-  successor?: RolloutNode,
-): boolean {
+function isMissed(context: StartContext, progress: RolloutProgress, roles: Roles, track: Track, namesake?: RolloutNode): boolean {
+  const { removalOf, nodes } = context;
+  const { name, uid, startedAt, isControlPlane } = track;
   const removal = removalOf?.(name, uid);
-  if (removal === 'unexplained') return true;
-  if (!progress.canaries.includes(name) || hasSoaked(progress, rules) || (removal !== 'unseen' && successor === undefined)) return false;
+  if (removal === 'unexplained')
+    return isOfLastDay(context, progress, timeOf(startedAt)) || isStillWatched(progress, roles, name, isControlPlane);
+  if (!roles.soaking.includes(name) || (removal !== 'unseen' && namesake === undefined)) return false;
   // After a hibernation the pool has other nodes, and none of them needs the update.
-  const others = nodes.filter((each) => each !== successor);
+  const others = nodes.filter((each) => each !== namesake);
   return others.length === 0 || others.some(({ state }) => state !== 'done');
 }
 

@@ -7,17 +7,19 @@ import { successTime } from '../../node/history.js';
 import { controllerOf, countOf, groupBy, isReady, lazy, memoized, own, podName } from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import { day } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
-import type { RolloutProgress, Track } from '../record/progress.js';
+import { hasShownHarm, type RolloutNode } from '../node.js';
+import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { bounded } from './baseline.js';
 import {
   crashedWithin,
   isActive,
   isServing,
+  lacksImage,
   lastingNameOf,
   longestBackoff,
   nothingStarts,
+  provingTime,
   type Symptom,
   symptomOf,
   workloadOf,
@@ -38,14 +40,24 @@ export interface Testimony extends Symptom {
 /** What is held against a recently updated node. Only the stage `failed` is an illness. */
 export interface Finding extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
   readonly node: RolloutNode;
+  /** What has got worse, if it is not a pod. */
+  readonly subjects?: readonly string[] | undefined;
 }
 
 type Kind = Symptom['kind'] | 'restarts';
-type Memory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'proven'>;
+type Memory = Pick<RolloutProgress, 'wasReady' | 'broken'>;
 
-export interface Witnesses {
-  /** Whether a node is without the update. */
-  isOld(node: string): boolean;
+/** A node that is up to date without an update of ours may have either version. It clears nothing, and proves nothing. */
+export interface KnownVersions {
+  /** Whether a node is known to be without the update. */
+  readonly isOld: (node: string) => boolean;
+  /** Whether it is in service, and known to have got the update. */
+  readonly isNew: (node: RolloutNode) => boolean;
+  /** Whether it is up to date without an update of ours, and looks like the updated nodes. */
+  readonly mayBeNew: (node: RolloutNode) => boolean;
+}
+
+export interface Witnesses extends KnownVersions {
   /** Whether the pod had such trouble before, its workload has it on old nodes too or has proved itself, or a person has allowed it. */
   isExcused(pod: Pod, kind: Kind, track?: Track): boolean;
   /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
@@ -86,8 +98,9 @@ const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
 const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
 
-/** @param isOld whether a node is without the update */
-export function witnessesOf(context: StartContext, { wasReady, broken = [], proven }: Memory, isOld: (node: string) => boolean): Witnesses {
+export function witnessesOf(context: StartContext, memory: PoolMemory, versions: KnownVersions): Witnesses {
+  const { wasReady, broken = [], proven, ill, harms = [] } = memory;
+  const { isOld } = versions;
   const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, setAside, time } = context;
   const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
   const symptom = (pod: Pod): Symptom | undefined => symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
@@ -99,6 +112,10 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
     const found = symptom(pod);
     return found !== undefined && found.stage !== 'starting' && (kind === 'unready' || found.kind === 'fails');
   };
+  const isOnNewNode = (pod: Pod): boolean => {
+    const each = nodeNamed(nodeOf(pod));
+    return each !== undefined && versions.isNew(each);
+  };
   const factsOf = memoized((peers: readonly Pod[]) => {
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
     // A crash loop shows as ready between two crashes.
@@ -106,21 +123,40 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
     const areLooping = old.every((pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time));
     // One broken replica must not excuse the others.
     const troubles = kinds.filter((kind) => old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length));
-    const hasRun = peers.some((pod) => isReady(pod) && nodeNamed(nodeOf(pod))?.state === 'done' && !isOld(nodeOf(pod)));
+    const hasRun = peers.some((pod) => isReady(pod) && isOnNewNode(pod));
     return { troubles, well, hasRun, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
   });
   const known = new Set(broken);
 
   /** A DaemonSet with a wrong image tag stops at its first pod, wherever that is. */
   function hasWrongTag(pod: Pod): boolean {
-    const revisions = /Image/.test(symptom(pod)?.text ?? '') ? factsOf(peersOf(pod)).revisions : new Set();
+    const revisions = lacksImage(pod) ? factsOf(peersOf(pod)).revisions : new Set();
     return revisions.size > 0 && !revisions.has(revisionOf(pod));
   }
 
-  function isProven(pod: Pod): boolean {
-    const each = proven && nodeNamed(nodeOf(pod));
-    return each !== undefined && (own(proven, witnessKey(pod)) ?? 0) >= (successTime(each.marks) ?? Infinity);
+  /** Time on other nodes clears the version. It does not show that this node has come back whole. */
+  function isUntested(name: string): boolean {
+    const each = nodeNamed(name);
+    const updatedAt = each?.state === 'updating' ? time : each && successTime(each.marks);
+    return own(ill, name) !== undefined || (updatedAt !== undefined && time - updatedAt < provingTime(rules));
   }
+
+  function isProven(pod: Pod): boolean {
+    const covered = proven && own(proven, witnessKey(pod));
+    const each = covered === undefined ? undefined : nodeNamed(nodeOf(pod));
+    if (covered === undefined || each === undefined || (belongsToNode(pod) && isUntested(each.name))) return false;
+    return covered >= (versions.mayBeNew(each) ? lastUpdate() : (successTime(each.marks) ?? Infinity));
+  }
+
+  const lastUpdate = lazy(() => members.reduce((last, { marks }) => Math.max(last, successTime(marks) ?? 0), 0));
+
+  /** Whether any application runs on the version of this rollout, or of an earlier one. */
+  const carriesPods = memoized((isOfThisRollout: boolean) => {
+    const hasVersion = (each: RolloutNode): boolean =>
+      each.isOfThisRollout === true || (!isOfThisRollout && successTime(each.marks) !== undefined);
+    const runsPods = ({ name }: RolloutNode): boolean => podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod));
+    return members.some((each) => hasVersion(each) && !hasShownHarm(harms, each) && runsPods(each));
+  });
 
   const oldPods = lazy(() =>
     groupBy(
@@ -134,8 +170,10 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
     return old.length > 0 && 2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length;
   }
 
-  function isExcused(pod: Pod, kind: Kind, track?: Track): boolean {
-    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted' || isProven(pod)) return true;
+  const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean => isProven(pod) || isUnrelated(pod, kind, track);
+
+  function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
+    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') return true;
     if (known.has(podEntry(pod)) || track?.baseline?.unready.includes(lastingNameOf(pod))) return true;
     if (known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`)) return true;
     return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
@@ -155,24 +193,29 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
     return belongsToNode(pod) ? `${workload} fails on no node without the update` : undefined;
   }
 
+  /** Whether a pod that does not start shows that nothing starts on its node. One that has never worked does so only on a new version. */
+  function testsNode(pod: Pod): boolean {
+    const { hasRun, ready } = factsOf(peersOf(pod));
+    if (isProven(pod)) return hasRun && isUntested(nodeOf(pod));
+    const hasWorked = ready > 0 || own(wasReady, witnessKey(pod)) !== undefined;
+    return hasWorked || !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true);
+  }
+
   function against(name: string, track?: Track): readonly Testimony[] {
     const suspects = podsOn(name).flatMap((pod) => {
       const found = symptom(pod);
-      return found === undefined || isExcused(pod, found.kind, track) ? [] : { ...found, pod };
+      return found === undefined || isUnrelated(pod, found.kind, track) ? [] : { ...found, pod };
     });
     if (suspects.length === 0) return [];
     const isDead = nothingStarts(podsOn(name), 1);
-    const areSeveral =
-      isDead &&
-      nothingStarts(
-        suspects.map(({ pod }) => pod),
-        2,
-      );
+    const telling = isDead ? suspects.map(({ pod }) => pod).filter(testsNode) : [];
+    const areSeveral = nothingStarts(telling, 2);
     return suspects
       .flatMap(({ pod, ...found }) => {
         const isStuck = isDead && !belongsToNode(pod);
         const compared = comparison(pod, found.kind, track);
-        const why = compared ?? (isStuck && areSeveral ? 'no other workload starts there either' : undefined);
+        const isOneOfSeveral = isStuck && areSeveral && telling.includes(pod);
+        const why = compared ?? (isOneOfSeveral ? 'no other workload starts there either' : undefined);
         // Pods come and go all the time, so a slow one holds nodes back only if its workload misses it.
         const isSlow = (isStuck && !factsOf(peersOf(pod)).hasRun) || found.hasError || (found.stage === 'slow' && hasFewerReady(pod));
         const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
@@ -217,5 +260,5 @@ export function witnessesOf(context: StartContext, { wasReady, broken = [], prov
   }
 
   const judged = (name: string, track?: Track) => podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
-  return { isOld, isExcused, failsOnOldNodes, isMissed, comparison, against, judged, remember };
+  return { ...versions, isExcused, failsOnOldNodes, isMissed, comparison, against, judged, remember };
 }

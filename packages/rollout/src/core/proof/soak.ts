@@ -1,11 +1,10 @@
 import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
-import { nameOf, own } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { nameOf } from '../../objects/helpers.js';
+import { minute, timeOf, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { automatic, type RolloutNode } from '../node.js';
-import { hasSoaked, type RolloutProgress } from '../record/progress.js';
-import { runningTrial } from '../record/trial.js';
+import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { type Health, illnessBlocker } from '../observe/illness.js';
@@ -13,6 +12,7 @@ import { type Trouble, troublesOf } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { probesAfter } from '../observe/kept-slots.js';
 import { belongsToNode, type Finding } from '../observe/witnesses.js';
+import { hasSoaked, withoutSoak } from './state.js';
 
 const longestCause = 500;
 /** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
@@ -20,44 +20,21 @@ const longestGap = 5 * minute;
 
 const isBack = (each: RolloutNode | undefined): boolean => each?.state === 'done' && each.isLent !== true;
 
-/** How the record last saw a canary. What such a one had passed before does not vouch for the version. */
-function wasUnwell({ progress }: StartContext, name: string): boolean {
-  const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
-  const isWorse = tracked.some((each) => each.name === name && each.state !== 'back' && each.state !== 'updating');
-  return isWorse || failedTrials > 0 || own(ill, name) !== undefined || failedWorkloads.some(({ nodes }) => nodes.includes(name));
-}
-
-/** Brings the canaries and their soak up to date. */
-export function observeCanaries(context: StartContext, progress: RolloutProgress, tracking: Tracking & Health): RolloutProgress {
+/** Brings the soak of these canaries up to date. */
+export function followSoak(
+  context: StartContext,
+  progress: RolloutProgress,
+  canaries: readonly string[],
+  tracking: Tracking & Health,
+): RolloutProgress {
   const { rules, nodeNamed, time, now } = context;
-  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
-  const serves = (name: string): boolean =>
-    tracking.tracks.has(name) &&
-    !context.setAside?.has(name) &&
-    !(progress.trial?.givesBack === true && progress.trial.node === name) &&
-    nodeNamed(name)?.state !== 'waiting' &&
-    nodeNamed(name)?.selection !== 'by-person';
-  const kept = progress.canaries.filter(serves);
-  const hasLostUnwell = progress.canaries.some((name) => !kept.includes(name) && wasUnwell(context, name));
-  if (hasLostUnwell) {
-    const withoutProof = {
-      soakingSince: undefined,
-      soakedAt: undefined,
-      awaitsFirstPod: undefined,
-      failedTrials: undefined,
-      canaries: kept,
-    };
-    return observeCanaries(context, { ...progress, ...withoutProof, trial: runningTrial(progress) }, tracking);
-  }
-  if (hasSoaked(progress, rules) && (context.isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
-  const canaries = [...new Set([...kept, ...progress.running.map(({ name }) => name).filter(serves)])].slice(0, rules.canary);
   const areBack = canaries.length > 0 && !areMoreDue(context, canaries) && canaries.every((name) => isBack(nodeNamed(name)));
   const problem = canaries.length === 0 ? undefined : unhealthyCanary(context, { ...progress, canaries }, tracking)?.cause;
   if (!areBack || problem !== undefined) {
     const left = progress.canaries.find((name) => !canaries.includes(name));
     const cause = problem ?? (left === undefined ? 'another canary was added' : `${left} is no longer a canary`);
     const restartedBy = progress.soakingSince === undefined ? progress.restartedBy : cause.slice(0, longestCause);
-    return { ...progress, canaries, soakingSince: undefined, soakedAt: undefined, traces: undefined, checkedAt: undefined, restartedBy };
+    return withoutSoak(progress, canaries, restartedBy);
   }
   const traces = progress.soakingSince !== undefined && canaries.join() === progress.canaries.join() ? progress.traces : undefined;
   const followed = { ...progress, canaries, ...followTroubles(context, { ...progress, canaries, traces }, tracking) };
@@ -90,7 +67,7 @@ export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: r
 
 /** Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would never come on a busy node. */
 export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>
-  findings.filter(({ pod }) => pod !== undefined && (belongsToNode(pod) || !(Date.parse(pod.metadata?.creationTimestamp ?? '') > time)));
+  findings.filter(({ pod }) => pod !== undefined && (belongsToNode(pod) || (timeOf(pod.metadata?.creationTimestamp) ?? 0) <= time));
 
 /**
  * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies

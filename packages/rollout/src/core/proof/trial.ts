@@ -8,8 +8,10 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
-import { mayBeCalledOff } from '../node.js';
-import { hasSoaked, type RolloutProgress } from '../record/progress.js';
+import { mayBeCalledOff, type RolloutNode } from '../node.js';
+import { hasRecoveredThere } from '../observe/failed-workloads.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import { type RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 import type { Health } from '../observe/illness.js';
@@ -18,6 +20,7 @@ import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllow
 import type { Tracking } from '../observe/tracks.js';
 import { belongsToNode, type Finding, witnessKey } from '../observe/witnesses.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
+import { hasSoaked } from './state.js';
 
 /** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */
 const calmMilliseconds = 15_000;
@@ -30,8 +33,17 @@ export const mostTrials = 3;
 const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
   podsToDrain(selectedPods(podsOn(name), podSelector)).filter((pod) => shouldBeReady(pod) && isReady(pod) && controllerOf(pod));
 
-const triedWorkloads = (context: StartContext, { updated }: Health): ReadonlySet<string> =>
-  new Set(updated.flatMap(({ name }) => witnessesOn(context, name)).map(witnessKey));
+/** After harm, only the canaries are known to have the version. */
+function provingNodes({ canaries }: RolloutProgress, { updated, harms }: Health): readonly RolloutNode[] {
+  return harms === undefined ? updated : updated.filter(({ name }) => canaries.includes(name));
+}
+
+const triedWorkloads = (context: StartContext, progress: RolloutProgress, health: Health): ReadonlySet<string> =>
+  new Set(
+    provingNodes(progress, health)
+      .flatMap(({ name }) => witnessesOn(context, name))
+      .map(witnessKey),
+  );
 
 /**
  * What pods that have moved to an updated node hold against it. During a trial, any other illness may be their doing too, and a canary that
@@ -52,19 +64,24 @@ export function objections({ trial, canaries }: RolloutProgress, { findings, upd
 }
 
 /** Returns a function that says whether a node's drain would try the canary. Undefined if no such trial is due. */
-export function dueTrial(context: StartContext, { trial, canaries }: RolloutProgress, health: Health) {
+export function dueTrial(context: StartContext, progress: RolloutProgress, health: Health) {
+  const { trial, canaries } = progress;
   const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
   // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of the workers' pods.
   const isTelling = (name: string) => !canaries.includes(name) && !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
   const isOver = trial?.outcome !== undefined && isTelling(trial.node);
   if (context.rules.canary === 0 || isOver || health.updated.length === 0) return undefined;
-  const tried = lazy(() => triedWorkloads(context, health));
+  const tried = lazy(() => triedWorkloads(context, progress, health));
   return (name: string): boolean =>
     (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) &&
     witnessesOn(context, name).some((pod) => !tried().has(witnessKey(pod)));
 }
 
-/** The same for a trial that gives its node back. A person who has cordoned an updated node wants the pods to stay where they are. */
+/** Whether a node's drain would move a workload that has shown harm. */
+export const movesHarmedPods = (context: StartContext, { harms = [] }: Health, name: string): boolean =>
+  harms.length > 0 && witnessesOn(context, name).some((pod) => harms.some(({ subject }) => subject === namedWorkloadOf(pod).name));
+
+/** Like `dueTrial`, for a trial that gives its node back. A person who has cordoned an updated node wants the pods to stay. */
 export function dueRetrial(context: StartContext, progress: RolloutProgress, seen: Tracking & Health) {
   const { verdicts, updated } = seen;
   const isFree = context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
@@ -75,9 +92,10 @@ export function dueRetrial(context: StartContext, progress: RolloutProgress, see
 }
 
 /** The workloads that stand against the version, unless one of them is on an updated node and so is being tried already. */
-function absentWorkloads({ podsOn }: StartContext, { verdicts, updated }: Health) {
-  const isAccused = (pod: Pod): boolean => isActive(pod) && verdicts.some((each) => isPodOf(each, pod));
-  const isBeingTried = updated.some(({ name }) => podsOn(name).some(isAccused));
+function absentWorkloads({ podsOn }: StartContext, { verdicts, updated, harms = [] }: Health) {
+  const isTriedOn = (node: RolloutNode, workload: FailedWorkload): boolean =>
+    podsOn(node.name).some((pod) => isActive(pod) && isPodOf(workload, pod)) && !hasRecoveredThere(harms, workload, node);
+  const isBeingTried = updated.some((node) => verdicts.some((each) => isTriedOn(node, each)));
   return isBeingTried ? [] : verdicts.filter(({ trials = 0 }) => trials < mostTrials);
 }
 
@@ -102,16 +120,19 @@ export function observeTrials(context: StartContext, progress: RolloutProgress, 
   return { trial, awaitsFirstPod, failedTrials: trial?.outcome === undefined ? failedTrials + Number(hasFailed) || undefined : undefined };
 }
 
-/** Whether a pod that has landed on an updated node is in this phase. */
-const hasPodIn = (phase: string, { podsOn }: StartContext, { updated }: Health): boolean =>
-  updated.some(({ name }) => podsOn(name).some((pod) => pod.status?.phase === phase && isActive(pod) && !belongsToNode(pod)));
+/** Whether a pod that has landed on one of these nodes is in this phase. */
+const hasPodIn = (phase: string, { podsOn }: StartContext, nodes: readonly RolloutNode[]): boolean =>
+  nodes.some(({ name }) => podsOn(name).some((pod) => pod.status?.phase === phase && isActive(pod) && !belongsToNode(pod)));
 
 /** A release or an autoscaler may delete pods that hang before their time is up. That must not pass for a canary on which none landed. */
 function isFirstPodAwaited(context: StartContext, progress: RolloutProgress, health: Health): boolean {
   const { trial, awaitsFirstPod = false } = progress;
   const triesCanary = trial !== undefined && trial.outcome === undefined && trial.givesBack !== true;
-  const hasLanded = triesCanary && objections(progress, health).some(({ pod, wasWell }) => wasWell && pod?.status?.phase === 'Pending');
-  return (awaitsFirstPod || hasLanded) && !hasPodIn('Running', context, health);
+  const proving = provingNodes(progress, health);
+  const isPending = ({ node, pod, wasWell }: Finding): boolean =>
+    wasWell === true && pod?.status?.phase === 'Pending' && proving.includes(node);
+  const hasLanded = triesCanary && objections(progress, health).some(isPending);
+  return (awaitsFirstPod || hasLanded) && !hasPodIn('Running', context, proving);
 }
 
 function observeTrial(context: StartContext, progress: RolloutProgress, health: Health): Trial | undefined {
@@ -126,23 +147,28 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   if (each.state !== 'done') {
     if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
     const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
-    const isTooSlow = givesBack === true && time >= evictionStartOf(each, time) + longestTrial;
+    const isTooSlow = givesBack === true && time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
-    const isCalm = objections(progress, health).length === 0 && !(awaitsFirstPod && hasPodIn('Pending', context, health));
+    const isCalm = objections(progress, health).length === 0 && !(awaitsFirstPod && hasPodIn('Pending', context, health.updated));
     const isOver = isCalm ? time >= Date.parse(calmSince) + calmMilliseconds : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };
     if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each)) return { node, hasFailed: true };
   }
-  const hasRun = [...triedWorkloads(context, health)].some((key) => own(wasReady, key) !== undefined);
+  const hasRun = [...triedWorkloads(context, progress, health)].some((key) => own(wasReady, key) !== undefined);
   return { node, givesBack, outcome: hasRun ? 'ran' : 'idle' };
 }
 
-export function trialBlocker({ node, drainedAt, calmSince, givesBack }: Trial, [awaited]: readonly Finding[]): Blocker<'CANARY_TRIAL'> {
-  const end = calmSince === undefined ? Date.parse(drainedAt ?? '') + longestTrial : Date.parse(calmSince) + calmMilliseconds;
+function endOf({ drainedAt, calmSince }: Trial): string | undefined {
+  if (calmSince !== undefined) return timestamp(Date.parse(calmSince) + calmMilliseconds);
+  return drainedAt === undefined ? undefined : timestamp(Date.parse(drainedAt) + longestTrial);
+}
+
+export function trialBlocker(trial: Trial, [awaited]: readonly Finding[]): Blocker<'CANARY_TRIAL'> {
+  const { node, givesBack } = trial;
   const plan =
     givesBack === true
       ? 'is drained to try its pods on the updated nodes, and is then given back'
       : 'goes alone, and is updated once its pods run on the updated nodes';
   const detail = awaited === undefined ? '' : `: on ${awaited.node.name}, ${awaited.cause}`;
-  return blocked('CANARY_TRIAL', `${node} ${plan}${detail}`, { until: Number.isNaN(end) ? undefined : timestamp(end) });
+  return blocked('CANARY_TRIAL', `${node} ${plan}${detail}`, { until: endOf(trial) });
 }

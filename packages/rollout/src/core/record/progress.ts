@@ -1,8 +1,8 @@
 import { amount, flag, list, map, object, scalar, type Shape, text } from '@gardener-inplace/node-state/internal';
 import { parseJson } from '../../objects/helpers.js';
-import type { Rules } from '../../policy/rules.js';
 import type { CheckResult, HookedNode } from './calls.js';
 import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
+import { type Harm, harmShape } from './harm.js';
 import { oneOf, recent } from './shapes.js';
 import { type Trial, trialShape } from './trial.js';
 
@@ -67,7 +67,10 @@ export interface ClosedNode {
   readonly stuckSince?: string | undefined;
 }
 
-export type PoolMemory = Pick<RolloutProgress, 'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'lastEndedAt'>;
+export type PoolMemory = Pick<
+  RolloutProgress,
+  'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'harms' | 'lastEndedAt'
+>;
 
 /** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
 export interface RolloutProgress {
@@ -121,6 +124,9 @@ export interface RolloutProgress {
   readonly exposed?: readonly string[] | undefined;
   /** By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to this time, in milliseconds. */
   readonly proven?: Readonly<Record<string, number>> | undefined;
+  readonly harms?: readonly Harm[] | undefined;
+  /** The node that has started alone after harm, until it has answered that. */
+  readonly successor?: string | undefined;
   readonly trial?: Trial | undefined;
   /** Pods have landed on updated nodes during a trial, and none has started there. */
   readonly awaitsFirstPod?: boolean | undefined;
@@ -241,6 +247,8 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   failedWorkloads: list(failedWorkloadShape),
   exposed: list(text),
   proven: map(amount),
+  harms: list(harmShape),
+  successor: text,
   trial: trialShape,
   awaitsFirstPod: flag,
   failedTrials: amount,
@@ -278,7 +286,3 @@ export const parseProgress = (stored: string | undefined): RolloutProgress | und
 
 export const readProgress = (value: unknown): RolloutProgress | undefined =>
   progressShape.fits(value) ? (value as RolloutProgress) : undefined;
-
-/** Each policy measures its own soak from the stored start. */
-export const hasSoaked = ({ soakingSince = '', soakedAt = '' }: RolloutProgress, { soak }: Pick<Rules, 'soak'>): boolean =>
-  Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;

@@ -92,3 +92,11 @@ export function slotsOf(
   }
   return slots;
 }
+
+/** The nodes whose state a plan looks at because of the progress. */
+export const followedNodes = ({ tracked = [], closed = [], running, canaries, lastWave, ill = {} }: RolloutProgress): readonly string[] => [
+  ...[...tracked, ...closed, ...running].map(({ name }) => name),
+  ...canaries,
+  ...lastWave,
+  ...Object.keys(ill),
+];

@@ -15,10 +15,6 @@ export interface Trial {
   readonly givesBack?: boolean | undefined;
 }
 
-/** The trial, unless it has ended. */
-export const runningTrial = ({ trial }: { readonly trial?: Trial | undefined }): Trial | undefined =>
-  trial?.outcome === undefined ? trial : undefined;
-
 export const trialShape = object(
   { node: text, drainedAt: recent, calmSince: recent, hasFailed: flag, outcome: oneOf('ran', 'idle'), givesBack: flag },
   ['node'],

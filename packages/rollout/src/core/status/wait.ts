@@ -10,6 +10,7 @@ import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
+import { wasSoakRestarted } from '../proof/state.js';
 import type { Activity } from '../record/stall.js';
 import type { Starts } from '../outcome.js';
 import type { RolloutContext } from '../types.js';
@@ -83,7 +84,7 @@ export function waitOf(rollout: RolloutContext, input: StatusInput, open: readon
   const isPlanned = (blocker: Blocker | undefined): boolean => {
     if (blocker?.code === 'AGENT') return blocker.until !== undefined;
     if (blocker?.code === 'OTHER_POOL_FIRST') return input.isPlanned === true;
-    return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || starts?.progress?.restartedBy === undefined);
+    return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || !wasSoakRestarted(starts?.progress));
   };
   const away = open.filter(({ state }) => state !== 'waiting');
   // The reason of a drain is costly, and planned only if a pause keeps its next target back or the node leaves its load balancers.

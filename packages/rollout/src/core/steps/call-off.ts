@@ -1,11 +1,11 @@
 // Applies `DrainOrders` to one node.
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { mayBeCalledOff, type RolloutNode } from '../node.js';
+import { retrialNode, runningTrial } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
 import { drainOf } from './drain.js';
 
-const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
-  record?.progress?.trial?.givesBack === true && record.progress.trial.node === name;
+const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean => retrialNode(record?.progress) === name;
 
 /** Why a drain is called off. */
 export function whyCalledOff(rollout: RolloutContext, each: RolloutNode): string | undefined {
@@ -19,9 +19,8 @@ export function whyCalledOff(rollout: RolloutContext, each: RolloutNode): string
 
 /** Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods that were read from the server. */
 export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const stored = rollout.record?.progress?.trial;
   const { trial } = rollout.starts().drains;
-  const triesCanary = stored?.node === each.name && stored.outcome === undefined && rollout.rules().canary > 0;
+  const triesCanary = runningTrial(rollout.record?.progress)?.node === each.name && rollout.rules().canary > 0;
   if (triesCanary || isRetrial(rollout, each))
     return trial ?? blocked('CANARY_TRIAL', 'its pods have been tried on the updated nodes, which is recorded next');
   return awaitedVerdict(rollout, each);

@@ -22,7 +22,7 @@ export const refusedMilliseconds = minute;
 export function clockOf(rollout: RolloutContext, each: RolloutNode, since: string, remaining: readonly Pod[]) {
   const { cluster, policy, rules, now } = rollout;
   const time = Date.parse(now);
-  const begun = evictionStartOf(each, time);
+  const begun = evictionStartOf(each, since, time);
   const note = drainNoteOf(each.node, since);
   const timeout = timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds);
   const asking = askingOf(rollout, each, { begun, note, remaining, timeout });

@@ -19,6 +19,7 @@ import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
+import { waitsForSuccessor } from '../proof/state.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
 import type { Starts } from '../outcome.js';
@@ -128,6 +129,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   const { progress, blocker, drains } = starts();
   const isSpared = drains.fixes.includes(name) || drains.retrial === name;
   if ((progress?.ill ?? drains.harm) !== undefined && !isSpared) return true;
+  if (progress !== undefined && waitsForSuccessor(progress, name) && !isSpared) return true;
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (isByPerson(each)) return false;
   const context = { rules: rules(), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };

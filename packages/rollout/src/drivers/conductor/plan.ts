@@ -1,5 +1,6 @@
 import { marks, requireTimestamp } from '@gardener-inplace/api';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
+import { hasSoaked } from '../../core/proof/state.js';
 import { conductedSince } from '../../node/other-programs.js';
 import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
@@ -8,7 +9,7 @@ import { timestamp } from '../../objects/time.js';
 import { withRecorded } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { requeueDelay } from '../../core/create.js';
-import { formatProgress, hasSoaked } from '../../core/record/progress.js';
+import { formatProgress } from '../../core/record/progress.js';
 import type { Clock } from '../../core/record/stall.js';
 import type { Starts } from '../../core/outcome.js';
 import { closingWrites } from './closing.js';

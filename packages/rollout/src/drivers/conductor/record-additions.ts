@@ -48,7 +48,7 @@ export function joinPolicy(
 /** The first conductors drop these from `progress` with each write, and would be answered with another write for ever. */
 const laterFields: ReadonlySet<string> = new Set(
   `tracked baselines traces unseenSince broken closed lateSince checks checkedAt hooks wasReady ill trial unproven failedWorkloads
-  exposed awaitsFirstPod failedTrials hasTriedRelease unplacedSince`.split(/\s+/),
+  exposed awaitsFirstPod failedTrials hasTriedRelease unplacedSince proven harms successor`.split(/\s+/),
 );
 
 export function splitProgress(text: string | undefined): { readonly progress?: string; readonly moreProgress?: object } {

@@ -1,3 +1,4 @@
+import { coversUnavailable } from '../../core/gates/limit.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
@@ -7,7 +8,7 @@ import { budgetOf, isWorking } from './budget.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type PoolView } from './view.js';
 
 /** How much of a MachineDeployment's own limit is in use. */
-export interface DeploymentLimit {
+export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   /** Its `maxUnavailable` plus its available surge machines. */
   readonly limit: number;
   /** Nodes that may start now. */
@@ -36,11 +37,10 @@ export function deploymentLimits(
       .filter(({ isAuto }) => isAuto)
       .map((deployment) => {
         const own = asPool(view, deployment, notBack);
-        const { maxUnavailable, surge, free } = budgetOf(own, policy);
-        return [
-          deployment,
-          { limit: maxUnavailable + surge, free, away: own.members.filter((member) => !isWorking(own, member) && !aside.includes(member)) },
-        ];
+        const budget = budgetOf(own, policy);
+        const { maxUnavailable, surge, free } = budget;
+        const away = own.members.filter((member) => !isWorking(own, member) && !aside.includes(member));
+        return [deployment, { limit: maxUnavailable + surge, free, coversUnavailable: coversUnavailable(budget), away }];
       }),
   );
 }
@@ -74,7 +74,7 @@ export function deploymentGroups(
               limit.away.map(({ node, machine }) => nameOf(node ?? machine)),
             )
           : undefined;
-      return [deployment, { free: limit?.free ?? Infinity, remaining, blocker }];
+      return [deployment, { free: limit?.free ?? Infinity, coversUnavailable: limit?.coversUnavailable ?? true, remaining, blocker }];
     }),
   );
 }

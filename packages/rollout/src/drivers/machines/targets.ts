@@ -1,3 +1,4 @@
+import { beginAgain, stageOfSoak } from '../../core/proof/state.js';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
@@ -23,8 +24,9 @@ export function followTargets({ deployments, record, isAuto }: PoolView, { canar
       ? deployments.every(({ hash }) => hash !== templateHash)
       : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
   const behind = isNewRollout && isAuto ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each)) : [];
+  const hasPassed = stageOfSoak(progress) === 'passed';
   // The canary of the new template would vouch for the old one.
-  const unproven = behind.find(({ members }) => canary > 0 && (progress?.soakedAt === undefined || members.some(isInRollout)));
+  const unproven = behind.find(({ members }) => canary > 0 && (!hasPassed || members.some(isInRollout)));
   const since = progress?.changingSince ?? now;
   const until = behind.length > 0 && unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
   if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
@@ -36,10 +38,10 @@ export function followTargets({ deployments, record, isAuto }: PoolView, { canar
   const targets = Object.fromEntries(
     rolling.map(({ object, hash }) => [nameOf(object), hash] as const).sort(([a], [b]) => (a < b ? -1 : 1)),
   );
-  const late = stored !== undefined && progress?.soakedAt !== undefined ? rolling.find((each) => storedOf(each) === undefined) : undefined;
+  const late = stored !== undefined && hasPassed ? rolling.find((each) => storedOf(each) === undefined) : undefined;
   if (progress === undefined || late === undefined) return { targets, isNewRollout, progress };
-  const restartedBy = `MachineDeployment ${nameOf(late.object)} got its template after the soak`;
-  return { targets, isNewRollout, progress: { ...progress, canaries: [], soakingSince: undefined, soakedAt: undefined, restartedBy } };
+  const why = `MachineDeployment ${nameOf(late.object)} got its template after the soak`;
+  return { targets, isNewRollout, progress: beginAgain(progress, [], why) };
 }
 
 const isInRollout = ({ isUpdated, holdsSlot }: Member): boolean => !isUpdated || holdsSlot;

@@ -13,6 +13,7 @@ import {
   readMarks,
   revisionOf,
 } from '@gardener-inplace/node-state/internal';
+import { stageOfSoak } from '../../core/proof/state.js';
 import { hasOpenAttempt } from '../../node/history.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
@@ -96,7 +97,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const selected = all.filter((node) => selectsNode(pool, node));
   const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
   const memory = record === undefined ? memoryOnNodes(selected) : record.memory;
-  const { tracked: tracks = [], ill = {}, canaries = [], soakingSince, soakedAt, targets } = { ...memory, ...record?.progress };
+  const { tracked: tracks = [], ill = {}, canaries = [], targets } = { ...memory, ...record?.progress };
+  const soak = stageOfSoak(record?.progress);
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
   const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
   const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
@@ -126,7 +128,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     pools.some((each) => selectsNode(each, node) && sharing?.rivalsOn(nameOf(node)).some((rival) => rival.name === nameOf(each)) !== true);
   // A mistyped selector must not cost an updated node its baseline and its soak.
   const isUnproven = (node: Node): boolean =>
-    (selected.length === 0 || (soakingSince !== undefined && soakedAt === undefined && canaries.includes(nameOf(node)))) &&
+    (selected.length === 0 || (soak === 'running' && canaries.includes(nameOf(node)))) &&
     tracks.some((each) => each.name === nameOf(node) && (each.state !== 'updating' || readMarks(node).attempt !== undefined));
   const isUnwell = (node: Node): boolean => unwell.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
   const isKept = (node: Node): boolean => (isUnwell(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
@@ -156,8 +158,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const soaked = own(targets, name) ?? record?.templateHash ?? target;
   const isBack = (node: string): boolean =>
     !members.some((each) => nameOf(each) === node && hasClaimed(each)) && answers.get(node) !== 'outdated';
-  const areAllThere = soakingSince !== undefined || canaries.length >= Math.max(1, policy?.canary ?? 1);
-  const isSoakKept = soaked !== target && soakedAt === undefined && areAllThere && canaries.every(isBack);
+  const areAllThere = soak !== 'not begun' || canaries.length >= Math.max(1, policy?.canary ?? 1);
+  const isSoakKept = soaked !== target && soak !== 'passed' && areAllThere && canaries.every(isBack);
   const isNewRollout = soaked !== target && !isSoakKept;
 
   const needs = agentNeeds(pool.spec, policy);
@@ -220,6 +222,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },
         isStanding: true,
+        statesVersion: Boolean(pool.spec.target || pool.spec.kubernetesVersion),
         statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
         followTargets: () => ({
           progress: record?.progress,

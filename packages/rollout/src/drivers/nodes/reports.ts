@@ -4,6 +4,7 @@ import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/ap
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
 import { decodeNode, formatTarget, parseTarget, readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
+import { stageOfSoak } from '../../core/proof/state.js';
 import { agentProblemsOf } from '../../node/agent-problems.js';
 import { hasOpenAttempt } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
@@ -148,8 +149,8 @@ export function targetOf(revision: string, record: NodesRecord | undefined, node
   if (stored === undefined) return formatTarget(revision, 1);
   const target = formatTarget(revision, stored.round);
   if (record === undefined || claims.length + Object.keys(record.selected).length > 0) return target;
-  const { tracked = [], canaries, soakedAt } = record.progress ?? noProgress;
-  const isProven = tracked.every(({ state }) => state === 'back') && (canaries.length === 0 || soakedAt !== undefined);
+  const { tracked = [], canaries } = record.progress ?? noProgress;
+  const isProven = tracked.every(({ state }) => state === 'back') && (canaries.length === 0 || stageOfSoak(record.progress) === 'passed');
   const isNew = outdated.some((node) => record.startedAt === undefined || (isProven && hasRun(node, target)));
   return isNew ? formatTarget(revision, stored.round + 1) : target;
 }

@@ -5,6 +5,7 @@ import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, poolNamedIn, readMarks, stagingOf } from '@gardener-inplace/node-state/internal';
+import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, listed, nameOf, own } from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
@@ -47,10 +48,10 @@ type Use = keyof typeof uses;
 
 function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
   const [name, record, all] = [nameOf(pool), recordOf(pool), [...nodes.values()]];
-  const { tracked = [], ill = {}, canaries = [], soakingSince, soakedAt, trial } = { ...record?.memory, ...record?.progress };
+  const { tracked = [], ill = {}, canaries = [] } = { ...record?.memory, ...record?.progress };
   const unwell = new Set([...Object.keys(ill), ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : []))]);
   const members = new Map(all.filter((node) => selectsNode(pool, node) || unwell.has(nameOf(node))).map((node) => [nameOf(node), node]));
-  const isProving = (soakingSince !== undefined && soakedAt === undefined) || (trial !== undefined && trial.outcome === undefined);
+  const isProving = stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
   for (const each of isProving && pool.spec.paused !== true ? canaries : []) used.set(each, 'canary');
   for (const each of tracked) if (each.state !== 'back') used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
@@ -70,7 +71,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     // Limits go by names across pools, so here any Node with the name of one that is gone counts.
     setAside: setAsideNodes([pool.metadata], all, record?.progress ?? record?.memory),
     ...{ isComplete: status === 'True', isManual: pool.spec.orchestrationType === 'Manual' },
-    untried: trial?.outcome === undefined ? canaries : [],
+    untried: untriedCanaries(record?.progress),
     // An invalid pool no longer keeps its record.
     queued: pool.spec.paused === true || reason === 'PoolInvalid' ? undefined : record?.queued,
     down: lazy(() => [...members].filter(([, node]) => !isReady(node) || node.spec?.unschedulable === true).map(([each]) => each)),

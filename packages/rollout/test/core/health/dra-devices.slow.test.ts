@@ -47,5 +47,5 @@ it.each([
   [[failed], [`the devices of DRA driver ${driver} fell from 2 to 1`]],
 ])('only counts the devices %j against the baseline of an earlier release', (devices, lost) => {
   const before = { devices: {}, taints: [], conditions: {}, drivers: { [driver]: 2 } };
-  expect(lostDevices(before, slicesOf(devices), first, () => false)).toEqual(lost);
+  expect(lostDevices(before, slicesOf(devices), first, () => false).map(({ text }) => text)).toEqual(lost);
 });

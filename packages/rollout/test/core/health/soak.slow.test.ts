@@ -1,7 +1,21 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { explain, planPool } from '../../../src/index.js';
-import { backedOff, Conducted, Controlled, exited, first, gpus, planners, podOf, ready, second, third, unready } from './rollouts.js';
+import {
+  backedOff,
+  Conducted,
+  Controlled,
+  exited,
+  first,
+  fourth,
+  gpus,
+  planners,
+  podOf,
+  ready,
+  second,
+  third,
+  unready,
+} from './rollouts.js';
 
 const policy = { canary: 1, soak: '1h', maxUnavailable: 2 };
 const app = (status: object, node: string = first): Pod => podOf('ReplicaSet', 'app', node, status);
@@ -57,7 +71,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
   it.each<[string, (pool: InstanceType<typeof Rollout>, isIll: boolean) => unknown]>([
     ['a crash loop', (pool, isIll) => (pool.pods = [app(isIll ? backedOff(1) : {})])],
     ['lost GPUs', (pool, isIll) => pool.change(first, gpus(isIll ? '0' : '8'))],
-  ])('after the soak, %s on the canary holds back new starts without repeating it', (__, befall) => {
+  ])('after the soak, %s on the canary holds back new starts, and then one more node soaks', (__, befall) => {
     const pool = new Rollout({ ...policy, maxUnavailable: 3 }, 6);
     pool.pods = [app({})];
     pool.update(first);
@@ -66,7 +80,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.update(second), pool.update(third)]).toEqual([4, 4]);
     befall(pool, false);
     pool.after(0);
-    expect(pool.after(1)).toBe(6);
+    expect([pool.update(fourth), pool.update('node-05'), pool.after(60)]).toEqual([5, 5, 6]);
   });
 
   it.each([-120, 120])("an outage restarts the soak although the node's clock is off by %i minutes", (skew) => {

@@ -97,7 +97,7 @@ describe.each(every)('%s', (kind) => {
     pool.update(first);
     pool.change(first, notReady).after(0);
     pool.update(second);
-    expect([pool.update(third), pool.change(first, { status: { conditions: [ready] } }).after(0)]).toEqual([3, 5]);
+    expect([pool.update(third), pool.change(first, { status: { conditions: [ready] } }).after(0)]).toEqual([3, 4]);
   });
 
   it('only an ill node takes a fix, and the others follow once it is well', () => {

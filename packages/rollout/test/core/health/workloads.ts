@@ -1,6 +1,7 @@
 // Pods in their usual kinds of trouble, and a pool whose first node has just been updated.
 import type { Pod } from '@gardener-inplace/api';
-import type { PoolPolicy } from '../../../src/index.js';
+import { nameOf } from '@gardener-inplace/api/helpers';
+import { holdPatch, type PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { backedOff, first, podOf, type Rollout, unready } from './rollouts.js';
 
@@ -37,4 +38,27 @@ export function afterFirst(kind: Kind, before: readonly Pod[], policy: PoolPolic
   const pool = kinds[kind](policy, 4);
   pool.pods = before;
   return pool.release(first);
+}
+
+/** Holds all nodes but the first, or ends that. Unlike a pause, it works in every kind of pool. */
+export function holdWaiting(pool: Rollout, isHeld: boolean): Rollout {
+  const others = pool.nodes.map(nameOf).filter((name) => name !== first);
+  for (const name of others) pool.change(name, holdPatch(isHeld ? {} : undefined));
+  return pool;
+}
+
+export function allow(pool: Rollout, name: string): Rollout {
+  pool.policy = { ...pool.policy, mayChange: [name] };
+  return pool;
+}
+
+/** Whether the pool is complete within four hours, if every update succeeds. */
+export function finishes(pool: Rollout): boolean {
+  pool.after(0);
+  for (let step = 0; step < 24 && !pool.report().isComplete; step += 1) {
+    pool.minute += 10;
+    for (const name of pool.drained()) pool.succeed(name);
+    pool.after(0);
+  }
+  return pool.report().isComplete;
 }

@@ -49,7 +49,7 @@ describe('a canary', () => {
     pool.world.change(resource, name, { status });
     expect([pool.after(60), pool.why()]).toEqual([[], 'CANARY_UNHEALTHY']);
     pool.world.change(resource, name, { status: ready });
-    expect([pool.after(0), pool.after(59), pool.after(1)]).toEqual([[], [], ['node-02', 'node-03']]);
+    expect([pool.after(0), pool.after(59), pool.after(1)]).toEqual([[], [], ['node-02']]);
   });
 
   const crashed = (restartCount: number) => [{ restartCount, lastState: { terminated: { finishedAt: '2026-11-30T12:40:00Z' } } }];

@@ -183,7 +183,7 @@ it('a pool that is created again knows an ill node, until that is well', () => {
     .apply({ policy: { maxUnavailable: 2 } })
     .report('a', 'up-to-date')
     .report('bc', 'outdated');
-  expect([cluster.settle(1).away(), cluster.patch('a', ready('True')).settle().away()]).toEqual(['', 'bc']);
+  expect([cluster.settle(1).away(), cluster.patch('a', ready('True')).settle().away()]).toEqual(['', 'b']);
   expect(cluster.node('a').metadata?.annotations?.[marks.ill]).toBeUndefined();
 });
 

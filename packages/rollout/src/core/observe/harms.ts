@@ -1,0 +1,113 @@
+// Which harm the updated nodes have shown. An entry goes only if we see that the version was not at fault, or that a person allows it.
+import { successTime } from '../../node/history.js';
+import { own } from '../../objects/helpers.js';
+import { day, minute, timeOf } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import { type Harm, isAboutAll, unanswered } from '../record/harm.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { isAccepted, isAllowed } from './failed-workloads.js';
+import { isJustBack } from './kept-slots.js';
+import { isNodeDown } from './known-versions.js';
+import { startupAllowance } from './pods.js';
+import type { Finding, Witnesses } from './witnesses.js';
+import { namedWorkloadOf } from './workload-names.js';
+
+/** An outage must not fill the record. */
+const maximumCharacters = 8000;
+
+type Sign = Pick<Harm, 'node' | 'subject'>;
+
+const keyOf = ({ node = '', subject = '' }: Sign): string => `${node} ${subject}`;
+
+function signsIn({ node, pod, subjects = [] }: Finding): readonly Sign[] {
+  if (pod !== undefined) return [{ node: node.name, subject: namedWorkloadOf(pod).name }];
+  return subjects.length === 0 ? [{ node: node.name }] : subjects.map((subject) => ({ node: node.name, subject }));
+}
+
+interface Facts {
+  readonly findings: readonly Finding[];
+  readonly verdicts: readonly FailedWorkload[];
+  readonly updated: readonly RolloutNode[];
+}
+
+/** The canaries that have failed a check for five minutes. */
+function failingChecks({ time }: StartContext, { checks = [], tracked = [] }: RolloutProgress): readonly Sign[] {
+  const isUnhealthy = (node: string | undefined): boolean => tracked.some(({ name, state }) => name === node && state === 'unhealthy');
+  const hasLasted = (since: string | undefined): boolean => time - (timeOf(since) ?? time) >= startupAllowance;
+  const failing = checks.filter(({ when, isOk }) => when === 'after' && isOk === false);
+  return failing.filter(({ node, since }) => isUnhealthy(node) && hasLasted(since)).map(({ node }) => ({ node }));
+}
+
+/** The harm that the pool's target shows at the moment. */
+export function signsOfHarm(context: StartContext, progress: RolloutProgress, facts: Facts): readonly Sign[] {
+  const { rules, nodeNamed, time } = context;
+  const { canaries, tracked = [], ill } = progress;
+  const isStarting = (each: RolloutNode): boolean =>
+    isJustBack(each, time) && tracked.some(({ name, state }) => name === each.name && (state === 'updating' || state === 'worse'));
+  const isCompared = ({ name }: RolloutNode): boolean => rules.isCompared || canaries.includes(name);
+  // A node with a baseline is ill only after five minutes, which is time enough to boot the old kernel.
+  const down = facts.updated.filter((each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each));
+  const ofThisTarget = facts.verdicts.filter(({ hasNewTarget }) => hasNewTarget !== true);
+  const signs = [
+    ...facts.findings.filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting').flatMap(signsIn),
+    ...down.map(({ name }) => ({ node: name })),
+    ...failingChecks(context, progress),
+    ...ofThisTarget.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, subject: name }))),
+  ];
+  const isRecoveringByFix = ({ node = '' }: Sign): boolean => {
+    const each = nodeNamed(node);
+    return each !== undefined && own(ill, node) !== undefined && isJustBack(each, time);
+  };
+  return signs.filter((sign) => !isRecoveringByFix(sign));
+}
+
+/**
+ * A failure of a few minutes costs no canary. But a quick downgrade may have ended it, so the time that follows must not clear the version
+ * for the nodes that still wait.
+ */
+function briefFailures({ nodes }: StartContext, workloads: readonly FailedWorkload[]): readonly Harm[] {
+  const brief = workloads.filter(({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true);
+  const isOpen = brief.length > 0 && nodes.some(({ state }) => state === 'waiting');
+  return isOpen ? brief.map(({ name, seenAt }) => ({ subject: name, seenAt, isAnswered: true })) : [];
+}
+
+/** Adds what shows now to the stored harm, and takes out what has been explained. */
+export function followHarms(
+  context: StartContext,
+  { harms = [], failedWorkloads = [] }: RolloutProgress,
+  signs: readonly Sign[],
+  witnesses: Witnesses,
+): RolloutProgress['harms'] {
+  const { rules, nodeNamed, time, now } = context;
+  const cleared = failedWorkloads.filter(
+    (each) => isAccepted(context, each.name) || isAllowed(context, each) || witnesses.failsOnOldNodes(each.witness, each.trouble),
+  );
+  const isExplained = ({ node, subject }: Sign): boolean => {
+    if (node !== undefined && isAccepted(context, node)) return true;
+    return subject !== undefined && (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
+  };
+  const isOfLastUpdate = ({ node = '', seenAt }: Harm): boolean => {
+    const each = nodeNamed(node);
+    const updatedAt = (each && successTime(each.marks)) ?? 0;
+    // The host's clock may be ahead.
+    return updatedAt <= Date.parse(seenAt) || updatedAt > time;
+  };
+  const open = unanswered(harms);
+  if (open.some(isAboutAll)) return harms;
+  const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
+  const added = signs.filter((sign) => !known.has(keyOf(sign))).map((sign) => ({ ...sign, seenAt: now }));
+  const unexplained = [...harms, ...briefFailures(context, failedWorkloads), ...added].filter((each) => !isExplained(each));
+  const latest = new Map(unexplained.map((each) => [keyOf(each), each]));
+  const all = [...latest.values()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  if (all.length === 0) return undefined;
+  if (JSON.stringify(all).length <= maximumCharacters) return all;
+  return [{ seenAt: now, isAnswered: unanswered(all).length === 0 || undefined }];
+}
+
+/** A new target is another version. A standing pool's next round may bring the same one, while its last nodes are still watched. */
+export function harmsInNewRollout({ isNewRollout, isNewRound, time }: StartContext, { harms }: RolloutProgress): RolloutProgress['harms'] {
+  if (isNewRollout === true && isNewRound !== true) return undefined;
+  return harms?.filter(({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day);
+}

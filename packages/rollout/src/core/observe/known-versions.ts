@@ -1,0 +1,83 @@
+// What is known about the version on a node. We know which nodes we have updated, but not what any of them runs now.
+import { isDead } from '../../node/heartbeats.js';
+import { successTime } from '../../node/history.js';
+import { findCondition, isReady, lazy, own } from '../../objects/helpers.js';
+import { day, timeOf } from '../../objects/time.js';
+import type { RolloutNode } from '../node.js';
+import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { exposedIn } from './exposed.js';
+import { verdictsAmong } from './failed-workloads.js';
+import type { KnownVersions } from './witnesses.js';
+
+/** Whether the node was updated in the running rollout or in the last 24 hours. */
+export function isRecent(context: StartContext, each: RolloutNode): boolean {
+  const { progress, memory, isNewRollout } = context;
+  const isRolling = progress !== undefined && isNewRollout !== true;
+  return (isRolling && each.isOfThisRollout === true) || isOfLastDay(context, progress ?? memory, successTime(each.marks));
+}
+
+/** Whether an update lies in the last 24 hours. While a verdict stands, no update grows old. */
+export function isOfLastDay(context: StartContext, memory: PoolMemory | undefined, updatedAt: number | undefined): boolean {
+  if (updatedAt === undefined) return false;
+  const [oldest] = verdictsAmong(context, memory?.failedWorkloads);
+  return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - updatedAt < day;
+}
+
+export const isNodeDown = ({ heartbeats }: StartContext, { name, node }: RolloutNode): boolean =>
+  !isReady(node) || isDead(heartbeats, name);
+
+/** Whether the node went down more than 24 hours after its update. The controller may see that much later. */
+export function wentDownLate(context: StartContext, memory: PoolMemory, each: RolloutNode): boolean {
+  const updatedAt = isNodeDown(context, each) ? successTime(each.marks) : undefined;
+  if (updatedAt === undefined || isOfLastDay(context, memory, updatedAt)) return false;
+  const downAt = isReady(each.node) ? undefined : timeOf(findCondition(each.node, 'Ready')?.lastTransitionTime);
+  return downAt === undefined || downAt - updatedAt >= day;
+}
+
+export const kernelOf = ({ node }: RolloutNode): string | undefined => node.status?.nodeInfo?.kernelVersion;
+
+const createdAt = ({ node }: RolloutNode): number => timeOf(node.metadata?.creationTimestamp) ?? 0;
+
+export function knownVersions(context: StartContext, progress: RolloutProgress, tracks: readonly Track[]): KnownVersions {
+  const { members = context.nodes, isStanding = false, statesVersion = false } = context;
+  const isExposed = exposedIn(progress);
+  const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
+  const byName = lazy(() => new Map(members.map((each) => [each.name, each])));
+  const newKernels = lazy(() => new Set(members.filter((each) => each.isOfThisRollout === true).map(kernelOf)));
+  const oldKernels = lazy(() => new Set(members.filter(({ state }) => state === 'waiting').map(kernelOf)));
+  const needsNone = ({ state }: RolloutNode): boolean => state === 'done' || state === 'leaving';
+  /** The creation of the oldest node that has needed the update. A node that is no younger cannot have joined with it. */
+  const beforeVersion = lazy(() =>
+    members
+      .filter((each) => !needsNone(each) || isRecent(context, each))
+      .reduce((first, each) => Math.min(first, createdAt(each)), Infinity),
+  );
+
+  /** Where no version is stated, a host that says it is up to date may only not have asked yet. */
+  function hasYetToAsk(each: RolloutNode): boolean {
+    if (!isStanding || statesVersion || isRecent(context, each)) return false;
+    const mayHaveJoinedWithIt = successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
+    const kernel = kernelOf(each);
+    const showsNewKernel = kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);
+    return !mayHaveJoinedWithIt && !showsNewKernel;
+  }
+
+  const isUnsuspected = ({ name, node }: RolloutNode): boolean =>
+    isReady(node) && !touched.has(name) && own(progress.ill, name) === undefined && !isExposed(name);
+
+  function isOld(name: string): boolean {
+    const each = byName().get(name);
+    if (each === undefined || !isUnsuspected(each)) return false;
+    return needsNone(each) ? hasYetToAsk(each) : each.state === 'waiting' || each.isUntouched === true;
+  }
+
+  const isUnknown = (each: RolloutNode): boolean =>
+    each.state === 'done' && isUnsuspected(each) && !isRecent(context, each) && !hasYetToAsk(each);
+
+  return {
+    isOld,
+    isNew: (each) => each.state === 'done' && !isOld(each.name) && !(isStanding && isUnknown(each)),
+    mayBeNew: (each) => isUnknown(each) && newKernels().has(kernelOf(each)),
+  };
+}

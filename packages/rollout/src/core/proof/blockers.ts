@@ -1,0 +1,78 @@
+// What users are told while the proof is not complete. gates/table.ts says where each of these holds.
+import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { listed } from '../../objects/helpers.js';
+import { timestamp } from '../../objects/time.js';
+import { timeText } from '../../policy/time-zones.js';
+import { checkBlocker, firstUnpassed } from '../calls/checks.js';
+import { illnessBlocker } from '../observe/illness.js';
+import { belongsToNode } from '../observe/witnesses.js';
+import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
+import { unanswered } from '../record/harm.js';
+import type { RolloutProgress } from '../record/progress.js';
+import { needsSuccessor } from './canaries.js';
+import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.js';
+import { hasSoaked, type ProofFacts, runningTrial } from './state.js';
+import { mostTrials, objections, trialBlocker } from './trial.js';
+
+export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined {
+  const { context, progress } = seen;
+  const { rules } = context;
+  const { canaries, soakingSince, restartedBy, traces = [] } = progress;
+  if (rules.canary === 0) return undefined;
+  const isOver = hasSoaked(progress, rules);
+  const problem = unhealthyCanary(context, progress, seen);
+  if (problem !== undefined) return problem;
+  const end = soakingSince === undefined ? Infinity : Date.parse(soakingSince) + rules.soak;
+  const starting = startingPods(seen, end).find(
+    ({ node, pod }) => canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
+  );
+  if (starting !== undefined) return illnessBlocker(starting, true);
+  if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
+  if (soakingSince === undefined) return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
+  const until = timestamp(end);
+  const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
+  if (unanswered !== undefined) return checkBlocker(unanswered);
+  const harmed = seen.harms?.find(({ node, isAnswered }) => node !== undefined && isAnswered === true)?.node;
+  const afterHarm = harmed === undefined ? '' : ` (${harmed} was unhealthy after its update)`;
+  const restart = restartedBy === undefined ? afterHarm : ` (it started again: ${restartedBy})`;
+  const isAboutPods = restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
+  return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
+    help: isAboutPods ? 'if a pod says nothing about the version, name its workload under mayChange' : undefined,
+    until,
+  });
+}
+
+export function trialsSpent({ progress: { failedTrials = 0, canaries } }: ProofFacts): BlockerOfPolicy | undefined {
+  const [node] = canaries;
+  if (failedTrials < mostTrials || node === undefined) return undefined;
+  const wayOut = advice({ type: 'accept', node, intro: 'give the pool a fixed version; to try another canary,' });
+  return blocked('CANARY_UNHEALTHY', `canary ${node} has failed each of ${failedTrials} times that pods were moved to it`, wayOut);
+}
+
+export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
+  const trial = runningTrial(seen.progress);
+  return trial && (trialBlocker(trial, objections(seen.progress, seen)) as Blocker as BlockerOfPolicy);
+}
+
+/** After harm, one node goes alone. */
+export function successorAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
+  const running = needsSuccessor(seen) ? seen.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name) : [];
+  if (running.length === 0) return undefined;
+  const [{ node = 'an updated node' } = {}] = unanswered(seen.harms);
+  return blocked(
+    'WAVE_UPDATING',
+    `${node} was unhealthy after its update, so one node goes alone: waiting for ${listed(running.sort(), 3)}`,
+  );
+}
+
+export function idleCanary({ trial, canaries }: RolloutProgress): readonly WindowWarning[] {
+  if (trial?.outcome !== 'idle' || trial.givesBack === true) return [];
+  const warning = {
+    code: 'CANARY_IDLE',
+    detail: `the canary ran no workload: no pod that left ${trial.node} has run on an updated node`,
+    help: 'the rollout goes on; to try a version on your applications, add a check',
+    nodes: canaries,
+  };
+  // The exported types list only the codes that they began with.
+  return [warning as WindowWarning];
+}

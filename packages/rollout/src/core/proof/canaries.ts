@@ -1,0 +1,110 @@
+// Which nodes are the canaries. They change when one leaves, after a control plane canary, and after harm.
+import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
+import { own } from '../../objects/helpers.js';
+import { automatic, isByPerson } from '../node.js';
+import type { Health } from '../observe/illness.js';
+import { isNodeDown } from '../observe/known-versions.js';
+import type { Tracking } from '../observe/tracks.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import { unanswered } from '../record/harm.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { StartContext } from '../types.js';
+import { followSoak } from './soak.js';
+import { beginAgain, hasSoaked, type ProofFacts, retrialNode, runningTrial } from './state.js';
+import { dueTrial, observeTrials } from './trial.js';
+
+/** Brings the canaries, their soak and their trial up to date. */
+export function followProof(given: StartContext, context: StartContext, before: RolloutProgress, seen: Tracking & Health): RolloutProgress {
+  const { rules, nodeNamed, setAside, isTargetKnown } = context;
+  const tried = followSuccessor(context, { ...before, ...observeTrials(given, before, seen) }, seen);
+  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
+  const serves = (name: string): boolean =>
+    seen.tracks.has(name) &&
+    !setAside?.has(name) &&
+    retrialNode(tried) !== name &&
+    nodeNamed(name)?.state !== 'waiting' &&
+    nodeNamed(name)?.selection !== 'by-person';
+  const kept = tried.canaries.filter(serves);
+  const hasLostUnwell = tried.canaries.some(
+    (name) => !kept.includes(name) && (wasUnwell(context, name) || hasDiedAlone(context, seen, name)),
+  );
+  const progress = hasLostUnwell ? beginAgain(tried, kept, tried.restartedBy) : tried;
+  if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
+  // A failure that the policy has tolerated must not come back as a failed canary.
+  const isOldFailure = (name: string): boolean => progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
+  const running = progress.running.map(({ name }) => name).filter((name) => serves(name) && !isOldFailure(name));
+  return followSoak(context, progress, [...new Set([...kept, ...running])].slice(0, rules.canary), seen);
+}
+
+/** How the record last saw a canary. What such a one had passed before does not vouch for the version. */
+function wasUnwell({ progress }: StartContext, name: string): boolean {
+  const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
+  const isWorse = tracked.some((each) => each.name === name && each.state !== 'back' && each.state !== 'updating');
+  return isWorse || failedTrials > 0 || own(ill, name) !== undefined || failedWorkloads.some(({ nodes }) => nodes.includes(name));
+}
+
+/** A canary that goes down after its 24 hours stops nothing. But without another updated node, no drain could try the version. */
+function hasDiedAlone(context: StartContext, { updated }: Health, name: string): boolean {
+  const each = context.nodeNamed(name);
+  return updated.length === 0 && each !== undefined && isNodeDown(context, each);
+}
+
+/** Whether harm is over, and no node has answered it yet. The next node then goes alone, as the successor of the canaries. */
+export const needsSuccessor = ({ harms, isHarmed }: Health): boolean => !isHarmed && unanswered(harms).length > 0;
+
+/**
+ * The successor takes the place of the canaries only once its own drain has tried them. Otherwise a version that kills nodes under load
+ * would get a new canary after each death. Without canaries, the successor has answered the harm when it is back and well.
+ */
+function followSuccessor({ rules, nodes, nodeNamed }: StartContext, progress: RolloutProgress, health: Health): RolloutProgress {
+  if (progress.successor === undefined) return progress;
+  const each = nodeNamed(progress.successor);
+  const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
+  if (each === undefined || isGivenBack || !needsSuccessor(health)) return { ...progress, successor: undefined };
+  const answered = { ...progress, successor: undefined, harms: progress.harms?.map((harm) => ({ ...harm, isAnswered: true })) };
+  const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(({ state }) => state === 'waiting');
+  if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? answered : progress;
+  const isDue = each.state !== 'waiting' && !isByPerson(each) && runningTrial(progress) === undefined;
+  return isDue ? beginAgain(answered, [each.name]) : progress;
+}
+
+const isWorker = ({ nodeNamed }: StartContext, name: string): boolean => !isControlPlaneNode(nodeNamed(name)?.node ?? {});
+
+/** Undefined if the rollout is past its canaries or has none. */
+export function missingCanaries(context: StartContext, progress: RolloutProgress): number | undefined {
+  const { rules, nodes } = context;
+  const { canaries } = progress;
+  if (rules.canary === 0) return undefined;
+  if (!hasSoaked(progress, rules)) return rules.canary - canaries.length;
+  // A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own.
+  const areControlPlane = canaries.length > 0 && !canaries.some((name) => isWorker(context, name));
+  return areControlPlane && nodes.some(({ state, node }) => state === 'waiting' && !isControlPlaneNode(node)) ? rules.canary : undefined;
+}
+
+function withCanaries(context: StartContext, progress: RolloutProgress, started: readonly string[]): RolloutProgress {
+  if (missingCanaries(context, progress) === undefined) return progress;
+  if (!hasSoaked(progress, context.rules)) return { ...progress, canaries: [...progress.canaries, ...started] };
+  const workers = started.filter((name) => isWorker(context, name));
+  return workers.length > 0 ? beginAgain(progress, workers) : progress;
+}
+
+/** Gives the nodes that start now their roles. A person's node is no canary, and tries none. */
+export function withRoles(seen: ProofFacts, progress: RolloutProgress, started: readonly string[], isRetrial: boolean): RolloutProgress {
+  const { context } = seen;
+  const ours = started.filter((name) => !isByPerson(context.nodeNamed(name)!));
+  if (isRetrial && ours[0] !== undefined) return withRetrial(seen, progress, ours[0]);
+  const isTrial = dueTrial(context, progress, seen);
+  const tried = isTrial && ours.find(isTrial);
+  return {
+    ...withCanaries(context, progress, ours),
+    ...(tried !== undefined && { trial: { node: tried } }),
+    ...(needsSuccessor(seen) && { successor: started[0] }),
+  };
+}
+
+function withRetrial({ verdicts }: Health, progress: RolloutProgress, node: string): RolloutProgress {
+  const trial = { node, givesBack: true };
+  if (verdicts.length === 0) return { ...progress, trial, hasTriedRelease: true };
+  const counted = (each: FailedWorkload): FailedWorkload => (each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each);
+  return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(counted) };
+}

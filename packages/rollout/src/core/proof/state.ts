@@ -1,0 +1,89 @@
+// What the canaries have proved. Only this folder names the stored fields of soak and trial. Everything else asks these functions.
+import type { Interval } from '../../objects/time.js';
+import type { Rules } from '../../policy/rules.js';
+import type { Roles } from '../node.js';
+import type { Health } from '../observe/illness.js';
+import type { Tracking } from '../observe/tracks.js';
+import { unanswered } from '../record/harm.js';
+import type { RolloutProgress } from '../record/progress.js';
+import type { Trial } from '../record/trial.js';
+import type { StartContext } from '../types.js';
+
+/** What the proof rests on. */
+export interface ProofFacts extends Tracking, Health {
+  /** With every node that keeps its slot as `updating` or `failed`, even if it no longer exists. */
+  readonly context: StartContext;
+  readonly progress: RolloutProgress;
+}
+
+type Stored = Partial<RolloutProgress>;
+
+/** Each policy measures its own soak from the stored start. */
+export const hasSoaked = ({ soakingSince, soakedAt }: Stored, { soak }: Pick<Rules, 'soak'>): boolean =>
+  soakingSince !== undefined && soakedAt !== undefined && Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
+
+/** How far the soak had come under the policy that stored it. */
+export function stageOfSoak({ soakingSince, soakedAt }: Stored = {}): 'not begun' | 'running' | 'passed' {
+  if (soakedAt !== undefined) return 'passed';
+  return soakingSince === undefined ? 'not begun' : 'running';
+}
+
+export const spanOfSoak = ({ soakingSince, soakedAt }: Stored, now: string): Interval | undefined =>
+  soakingSince === undefined ? undefined : { from: soakingSince, to: soakedAt ?? now };
+
+export const wasSoakRestarted = ({ restartedBy }: Stored = {}): boolean => restartedBy !== undefined;
+
+/** The trial or retrial, unless it has ended. */
+export const runningTrial = ({ trial }: Stored = {}): Trial | undefined => (trial?.outcome === undefined ? trial : undefined);
+
+/** The node that is drained only to try a workload. It is not updated, even after that has ended. */
+export const retrialNode = ({ trial }: Stored = {}): string | undefined => (trial?.givesBack === true ? trial.node : undefined);
+
+/** The canaries, until a trial has ended. */
+export const untriedCanaries = ({ canaries = [], trial }: Stored = {}): readonly string[] => (trial?.outcome === undefined ? canaries : []);
+
+/** Whether harm has to be answered by another node than this one. */
+export const waitsForSuccessor = ({ harms, successor }: Stored, node: string): boolean =>
+  unanswered(harms).length > 0 && successor !== node;
+
+export function rolesOf(progress: RolloutProgress, rules: Rules): Roles {
+  return {
+    soaking: hasSoaked(progress, rules) ? [] : progress.canaries,
+    onTrial: runningTrial(progress) === undefined ? [] : progress.canaries,
+    retried: retrialNode(progress),
+  };
+}
+
+/** The soak begins once the canaries are back and well. */
+export const withoutSoak = (progress: RolloutProgress, canaries: readonly string[], why: string | undefined): RolloutProgress => ({
+  ...progress,
+  canaries,
+  restartedBy: why,
+  soakingSince: undefined,
+  soakedAt: undefined,
+  traces: undefined,
+  checkedAt: undefined,
+});
+
+/**
+ * The one way to take the proof back. A drain that is under way keeps its purpose.
+ *
+ * @param why shown with the next soak, which then no longer counts as a planned wait
+ */
+export const beginAgain = (progress: RolloutProgress, canaries: readonly string[], why?: string): RolloutProgress => ({
+  ...withoutSoak(progress, canaries, why),
+  trial: retrialNode(progress) === undefined ? runningTrial(progress) : progress.trial,
+  awaitsFirstPod: undefined,
+  failedTrials: undefined,
+  hasTriedRelease: undefined,
+});
+
+/** What has to be stored even under a policy without canaries. */
+export const proofWithoutCanaries = ({ trial, successor }: Stored): Stored => ({ trial, successor });
+
+/** A forecast judges the soak on simulated pods, so a stored start stays. It expects the next trial to pass. */
+export const proofInForecast = (observed: Stored, stored: Stored | undefined): Stored => ({
+  soakingSince: observed.soakingSince ?? stored?.soakingSince,
+  awaitsFirstPod: undefined,
+  failedTrials: undefined,
+});

@@ -1,0 +1,23 @@
+import { flag, moment, object, text } from '@gardener-inplace/node-state/internal';
+
+/**
+ * An illness that an updated node has had. It is kept after its end, because nothing shows what ended it: a person may have repaired that
+ * one host, or taken the version off it.
+ */
+export interface Harm {
+  /** Absent if a workload has failed too briefly to make a node ill. */
+  readonly node?: string | undefined;
+  /** The workload, device, taint or condition, by the name that `mayChange` takes. Absent if it is about the node as a whole. */
+  readonly subject?: string | undefined;
+  /** When it was first seen, RFC 3339. */
+  readonly seenAt: string;
+  /** No further node has to go alone because of it. */
+  readonly isAnswered?: boolean | undefined;
+}
+
+export const harmShape = object({ node: text, subject: text, seenAt: moment, isAnswered: flag }, ['seenAt']);
+
+export const unanswered = (harms: readonly Harm[] = []): readonly Harm[] => harms.filter(({ isAnswered }) => isAnswered !== true);
+
+/** One such entry stands for more than the record can hold. */
+export const isAboutAll = ({ node, subject }: Harm): boolean => node === undefined && subject === undefined;
