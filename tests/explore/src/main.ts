@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { conductorConfigurations } from './conductor/conductor.js';
 import { configurationsFor } from './configurations.js';
+import { inPlacePoolConfigurations } from './in-place-pool/in-place-pool.js';
 import { runMutations } from './mutations/run-mutations.js';
 import { exploreAll } from './pool.js';
 import type { Outcome } from './search/finding.js';
@@ -54,7 +55,7 @@ async function run(): Promise<boolean> {
     console.error(`--states ${values.states}: give a whole number above 0`);
     return false;
   }
-  const all = [...configurationsFor(values.deep), ...conductorConfigurations(values.deep)];
+  const all = [...configurationsFor(values.deep), ...conductorConfigurations(values.deep), ...inPlacePoolConfigurations(values.deep)];
   const isLeftOut = (name: string): boolean => values.except !== undefined && name.includes(values.except);
   const asked = all.filter(({ name }) => name.includes(values.only) && !isLeftOut(name));
   if (asked.length === 0) {

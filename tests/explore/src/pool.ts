@@ -1,10 +1,11 @@
 import { Worker } from 'node:worker_threads';
 import type { ConductorConfiguration } from './conductor/world.js';
+import type { InPlacePoolConfiguration } from './in-place-pool/world.js';
 import type { Configuration } from './model/configuration.js';
 import type { Outcome } from './search/finding.js';
 
 export interface Job {
-  readonly configuration: Configuration | ConductorConfiguration;
+  readonly configuration: Configuration | ConductorConfiguration | InPlacePoolConfiguration;
   /** Address of the module that is examined. */
   readonly subject: string;
   readonly seed: number;

@@ -1,5 +1,5 @@
-import { createHash } from 'node:crypto';
-import type { Finding, Outcome } from '../search/finding.js';
+import { breadthFirst } from '../search/breadth-first.js';
+import type { Outcome } from '../search/finding.js';
 import type { Subject } from '../subject.js';
 import { isClean } from './invariants.js';
 import { createSteps } from './steps.js';
@@ -43,57 +43,21 @@ export const conductorConfigurations = (isDeep: boolean): readonly ConductorConf
   conducted({ soak: true, unwritable: true, faults: isDeep ? 2 : 1 }, 'hold'),
 ];
 
-interface Visit {
-  readonly from?: Visit;
-  readonly words: string;
-  /** The states that lead here without a disturbance. */
-  readonly sources: Visit[];
-}
-
 /** Conductors are interchangeable, so their order makes no new state. */
-const keyOf = (world: World): string =>
-  createHash('sha1')
-    .update(
-      JSON.stringify({ ...world, conductors: undefined }) +
-        world.conductors
-          .map((each) => JSON.stringify(each))
-          .sort()
-          .join(),
-    )
-    .digest('base64');
+const textOf = (world: World): string =>
+  JSON.stringify({ ...world, conductors: undefined }) +
+  world.conductors
+    .map((each) => JSON.stringify(each))
+    .sort()
+    .join();
 
-const traceOf = ({ from, words }: Visit): readonly string[] => (from === undefined ? [] : [...traceOf(from), words]);
-
-/** Visits every state breadth-first, so a broken invariant comes with its shortest trace. */
 export function exploreConductors(subject: Subject, configuration: ConductorConfiguration): Outcome {
-  const begun = performance.now();
-  const stepsOf = createSteps(subject, configuration);
-  const first = { world: initialWorld(configuration), visit: { words: '', sources: [] } as Visit };
-  const visits = new Map([[keyOf(first.world), first.visit]]);
-  const queue = new Set([first]);
-  const canFinish = new Set<Visit>();
-  let transitions = 0;
-  const outcome = (...findings: readonly Finding[]): Outcome => {
-    const end = findings.length === 0 ? 'exhausted' : 'broken';
-    return { name: configuration.name, end, states: visits.size, transitions, findings, milliseconds: performance.now() - begun };
-  };
-
-  for (const entry of queue) {
-    if (visits.size - queue.size >= configuration.cap) return { ...outcome(), end: 'capped', states: configuration.cap };
-    queue.delete(entry);
-    const { world, visit } = entry;
-    for (const { words, next, problem, disturbance, isOptional, isFinal } of stepsOf(world)) {
-      transitions += 1;
-      if (problem !== undefined) return outcome({ problem, trace: [...traceOf(visit), words] });
-      if (isFinal === true && disturbance === undefined && world.nodes.every(isClean)) canFinish.add(visit);
-      const key = keyOf(next);
-      const reached = visits.get(key) ?? { from: visit, words, sources: [] };
-      if (!visits.has(key)) queue.add({ world: next, visit: reached });
-      visits.set(key, reached);
-      if (disturbance === undefined && isOptional !== true) reached.sources.push(visit);
-    }
-  }
-  for (const { sources } of canFinish) for (const source of sources) canFinish.add(source);
-  const stuck = [...visits.values()].find((visit) => !canFinish.has(visit));
-  return stuck === undefined ? outcome() : outcome({ problem: 'progress: the rollout can never finish', trace: traceOf(stuck) });
+  const stepsFrom = createSteps(subject, configuration);
+  const stepsOf = (world: World) =>
+    Array.from(stepsFrom(world), (step) => ({
+      ...step,
+      isOptional: step.isOptional === true || step.disturbance !== undefined,
+      isFinal: step.isFinal === true && step.disturbance === undefined && world.nodes.every(isClean),
+    }));
+  return breadthFirst({ name: configuration.name, cap: configuration.cap, start: initialWorld(configuration), textOf, stepsOf });
 }
