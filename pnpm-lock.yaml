@@ -493,6 +493,9 @@ importers:
       '@gardener-inplace-tests/cluster':
         specifier: workspace:^
         version: link:../cluster
+      '@gardener-inplace-tests/mixed-clusters':
+        specifier: workspace:^
+        version: link:../mixed-clusters
       '@gardener-inplace-tests/oracle':
         specifier: workspace:^
         version: link:../oracle
@@ -641,6 +644,24 @@ importers:
       '@swc/core':
         specifier: 1.16.22
         version: 1.16.22
+
+  tests/mixed-clusters:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../../packages/api
+      '@gardener-inplace/controller':
+        specifier: workspace:^
+        version: link:../../packages/controller
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../../packages/rollout
 
   tests/oracle:
     dependencies:

@@ -6,7 +6,7 @@ import { chartRow, chartSizes } from './controller-memory/chart-sizes.js';
 import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
-import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './drains/rollout-time.js';
+import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './rollout-time.js';
 import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';

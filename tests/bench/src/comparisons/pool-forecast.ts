@@ -1,9 +1,9 @@
+import { poolOf } from '@gardener-inplace-tests/mixed-clusters/machine-pool';
 import { marks, type Node, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '@gardener-inplace/rollout';
 import { forecastConductor } from '@gardener-inplace/rollout/conductor';
 import { planRollout } from '@gardener-inplace/rollout/machines';
 import type { Comparison } from '../row.js';
-import { poolOf } from './pool-plan.js';
 
 const assumptions = { now: '2026-11-30T12:00:00Z', minutesPerNode: 10 };
 const podsPerNode = 10;

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { createServer, request as forward, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { poolOf } from '@gardener-inplace-tests/mixed-clusters/machine-pool';
 import { type Pod, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { poolOf } from '../comparisons/pool-plan.js';
 import { nodeAt, podAt } from '../informer/objects.js';
 
 /** A test cluster with one pool to roll. Its pods are generated for each request, because storing them would take gigabytes. */

@@ -1,4 +1,5 @@
-import { decisionsOn, planRow, poolOf } from '../comparisons/pool-plan.js';
+import { poolOf } from '@gardener-inplace-tests/mixed-clusters/machine-pool';
+import { decisionsOn, planRow } from '../comparisons/pool-plan.js';
 import { measure } from '../measure.js';
 import type { PlanGrowthQuestion } from './plan-growth.js';
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
-import { poolOf } from '../comparisons/pool-plan.js';
+import { poolOf } from '@gardener-inplace-tests/mixed-clusters/machine-pool';
 import { appOf, budgets, namespaceOf, node, placeOf, podsPerNode, podTemplate, podText, templateHashOf } from './cluster.js';
 
 /** An API server that pages, selects and compresses as kube-apiserver does. Its pods are generated for each request. */

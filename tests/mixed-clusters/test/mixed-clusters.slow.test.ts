@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
-import { kinds } from '../src/drains/drivers.js';
-import { type Outcome, play } from '../src/mixed/play.js';
-import { faults, reactions, storyOf, titleOf } from '../src/mixed/story.js';
+import { kinds } from '../src/world/drivers.js';
+import { type Outcome, play } from '../src/stories/play.js';
+import { faults, reactions, storyOf, titleOf } from '../src/stories/story.js';
 
 const { MIXED_SEED: first, MIXED_SEEDS: count } = process.env;
 const isShort = first === undefined && count === undefined;

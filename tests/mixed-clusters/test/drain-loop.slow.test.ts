@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
-import { kinds, loop } from '../src/drains/drivers.js';
-import { rollOut } from '../src/drains/roll-out.js';
-import { randomWorld } from '../src/drains/random-world.js';
+import { kinds, loop } from '../src/world/drivers.js';
+import { rollOut } from '../src/world/roll-out.js';
+import { randomWorld } from '../src/world/random-world.js';
 
 const day = 1440;
 const { DRAIN_SEED: first, DRAIN_SEEDS: count } = process.env;

@@ -1,8 +1,17 @@
-import type { Row } from '../row.js';
-import { migrates, opensOnCordon, opensWhenLeft, recoversByNode, restartsItself, workload } from './behaviours.js';
-import { type Driver, kinds, loop } from './drivers.js';
-import { rollOut } from './roll-out.js';
-import { World } from './world.js';
+import {
+  type Driver,
+  kinds,
+  loop,
+  migrates,
+  opensOnCordon,
+  opensWhenLeft,
+  recoversByNode,
+  restartsItself,
+  rollOut,
+  workload,
+  World,
+} from '@gardener-inplace-tests/mixed-clusters';
+import type { Row } from './row.js';
 
 export const rolloutTimeRow = 'rollout against kubectl drain';
 

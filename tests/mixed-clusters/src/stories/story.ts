@@ -1,7 +1,7 @@
 // What a seed stands for: a cluster, what goes wrong in it, and what a person does about that. Times are minutes.
-import { kinds } from '../drains/drivers.js';
-import { type Picker, picker } from '../drains/picker.js';
-import type { Trouble } from '../drains/world.js';
+import { kinds } from '../world/drivers.js';
+import { type Picker, picker } from '../world/picker.js';
+import type { Trouble } from '../world/world.js';
 
 /** The version is good. The application `shop` breaks by itself for a while. */
 const incidents = ['new pods of shop cannot be pulled', 'a release of shop crashes', 'shop crashes everywhere'] as const;

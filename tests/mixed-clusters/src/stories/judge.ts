@@ -1,6 +1,6 @@
 // Checks the promises about versions against what happens in the world. It reads the pool's status, and never its record.
 import { marks } from '@gardener-inplace/api';
-import type { World } from '../drains/world.js';
+import type { World } from '../world/world.js';
 import { firstTarget } from './kubelets.js';
 import type { Deeds } from './people.js';
 import { applicationFaults, isByHand, isOneOf, nodeFaults, type Story } from './story.js';

@@ -1,5 +1,5 @@
 // What becomes of pods and nodes in a mixed cluster: the story's fault, and the failures that have nothing to do with it.
-import type { ModelContainer, ModelPod, Trouble, World } from '../drains/world.js';
+import type { ModelContainer, ModelPod, Trouble, World } from '../world/world.js';
 import type { Story } from './story.js';
 import { revisions } from './workloads.js';
 

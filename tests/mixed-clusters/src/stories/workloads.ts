@@ -1,5 +1,5 @@
 // The controllers of a mixed cluster: Deployments, StatefulSets, a DaemonSet and a CronJob.
-import { type ModelPod, ownerOf, type PodTemplate, type World } from '../drains/world.js';
+import { type ModelPod, ownerOf, type PodTemplate, type World } from '../world/world.js';
 import type { Application, Story } from './story.js';
 
 /** Hashes of pod templates, in the alphabet that Kubernetes uses. */

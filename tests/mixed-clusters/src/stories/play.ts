@@ -1,7 +1,7 @@
 // Plays a story minute by minute, with the pool, the person and the judge.
-import { kinds, loop } from '../drains/drivers.js';
-import { rollOut } from '../drains/roll-out.js';
-import { World } from '../drains/world.js';
+import { kinds, loop } from '../world/drivers.js';
+import { rollOut } from '../world/roll-out.js';
+import { World } from '../world/world.js';
 import { Judge, type Told } from './judge.js';
 import { runKubelets } from './kubelets.js';
 import { OnCall } from './people.js';

@@ -19,9 +19,9 @@ import {
 } from '@gardener-inplace/rollout';
 import { statusOfPool } from '@gardener-inplace/rollout/machines';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
-import { poolOf } from '../comparisons/pool-plan.js';
 import { cordon, drainAndReboot, machineControllerOf, runAgents, selectByHand } from './actors.js';
 import { clientOf } from './client.js';
+import { poolOf } from './machine-pool.js';
 import type { World } from './world.js';
 
 interface Rollout {

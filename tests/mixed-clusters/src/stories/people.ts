@@ -1,9 +1,9 @@
 // The person on call. They know the pool only by its status. They react once, think, accept or fix the version, and undo their reaction.
 import { marks } from '@gardener-inplace/api';
 import type { Blocker, PoolStatus, SetAside } from '@gardener-inplace/rollout';
-import { cordon, hasLabel, label, leftAlone, select } from '../drains/actors.js';
-import type { Pool } from '../drains/drivers.js';
-import type { ModelPod, World } from '../drains/world.js';
+import { cordon, hasLabel, label, leftAlone, select } from '../world/actors.js';
+import type { Pool } from '../world/drivers.js';
+import type { ModelPod, World } from '../world/world.js';
 import { isByHand, type Person, type Reaction, type Story } from './story.js';
 import { livePods, type Spec } from './workloads.js';
 
