@@ -1,12 +1,17 @@
 import { describe, expect, test } from '@jest/globals';
 import { kinds } from '../src/world/drivers.js';
 import { type Outcome, play } from '../src/stories/play.js';
-import { faults, reactions, storyOf, titleOf } from '../src/stories/story.js';
+import { faults, reactions, storyOf, titleOf, waysToJoin } from '../src/stories/story.js';
 
 const { MIXED_SEED: first, MIXED_SEEDS: count } = process.env;
 const isShort = first === undefined && count === undefined;
 
-const fixedSeeds = [15, 27, 42, 46, 54, 56, 59, 61, 63, 86, 89, 116, 118, 121, 348, 362];
+const withoutMoves = [15, 27, 42, 46, 54, 56, 59, 61, 63, 86, 89, 116, 118, 121, 348, 362];
+const withJoiningNodes = [1002, 1028, 1057, 1089, 1121, 1138, 1162, 1235];
+const withMendedHost = [1024, 1082, 1091, 1201, 1224, 1234];
+/** In 1029 and 1456, the bad version spreads if the hours on the downgraded host count. In 1212, good hours have to count. */
+const withPause = [1029, 1150, 1212, 1456];
+const fixedSeeds = [...withoutMoves, ...withJoiningNodes, ...withMendedHost, ...withPause];
 const seeds = isShort ? fixedSeeds : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? 1) + index);
 
 const outcomes = new Map<number, Outcome>();
@@ -28,6 +33,8 @@ describe('between them, the fixed seeds', () => {
 
   test.each<[string, readonly unknown[], readonly unknown[]]>([
     ['kind of pool', stories.map(({ kind }) => kind), Object.keys(kinds)],
+    ['kind of pool that nodes join', stories.flatMap(({ kind, joining }) => (joining ? kind : [])), Object.keys(kinds)],
+    ['way to join', stories.flatMap(({ joining }) => joining?.as ?? []), waysToJoin],
     ['fault', stories.map(({ fault }) => fault), faults],
     ['reaction', people.map(({ reaction }) => reaction), reactions],
     ['time to react', people.map(({ isWatching }) => isWatching), [true, false]],
@@ -45,12 +52,17 @@ describe('between them, the fixed seeds', () => {
       'a person hears of a bad version',
       'a person is called in time',
       'a verdict lasts until the application runs on the fix',
+      'after harm, the next node goes alone',
+      'after harm, the next node has a trial',
+      'after harm, the next node soaks',
       'no node is updated after a verdict',
       'no person is called without a reason',
       'no pod is deleted',
       'the rollout finishes once a person accepts',
       'the rollout finishes once a person fixes',
+      'the rollout finishes once a person repairs',
       'the steps of the message bring the application back',
+      'two good hours on the version end the blame',
     ]);
   });
 });

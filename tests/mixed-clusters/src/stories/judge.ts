@@ -1,20 +1,26 @@
 // Checks the promises about versions against what happens in the world. It reads the pool's status, and never its record.
 import { marks } from '@gardener-inplace/api';
-import type { World } from '../world/world.js';
-import { firstTarget } from './kubelets.js';
+import type { ModelPod, World } from '../world/world.js';
+import { hasIllNode, hasShopRunLong, verdictAfter, victims } from './harm.js';
+import { firstTarget } from './hosts.js';
 import type { Deeds } from './people.js';
-import { applicationFaults, isByHand, isOneOf, nodeFaults, type Story } from './story.js';
-import { livePods } from './workloads.js';
+import { applicationFaults, isByHand, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
 
 /** What the pool says in one minute. */
 export interface Told {
   readonly isComplete: boolean;
   /** The message with which it calls a person. */
   readonly call: string | undefined;
+  /** The workload that it holds against the version. */
+  readonly blamed: string | undefined;
 }
 
-/** Minutes of failure until the version is held to be bad. A pod that shows no error may be loading. */
-const verdictAfter = { crashes: 5, unready: 30 } as const;
+/** A minute, and the nodes whose update could no longer be called off by then. */
+interface Moment {
+  readonly at: number;
+  readonly ordered: readonly string[];
+}
+
 /** Ten minutes, and two to spare because the world moves by the minute. */
 const callAfterVerdict = 12;
 /** Enough to replace a pod and start it. */
@@ -26,10 +32,15 @@ export class Judge {
   /** The promises that the story has put to the test. */
   readonly tested = new Set<string>();
   private failingSince: number | undefined;
-  /** When the application had failed for long enough, and the nodes whose update could no longer be called off by then. */
-  private verdict: { readonly at: number; readonly ordered: readonly string[] } | undefined;
+  /** When the application had failed for long enough. */
+  private verdict: Moment | undefined;
+  /** When an updated node was last ill. */
+  private harm: Moment | undefined;
+  private isShopProven = false;
   private hasCalled = false;
   private hasRunOnFix = false;
+  private readonly hadBadVersion = new Set<string>();
+  private hasVersionRun = false;
   private readonly world: World;
   private readonly story: Story;
   private readonly deeds: Readonly<Deeds>;
@@ -45,11 +56,14 @@ export class Judge {
     this.hasCalled ||= told.call !== undefined;
     this.hold('no pod is deleted', this.world.killed.length === 0, this.world.killed.join(', '));
     if (this.story.person === undefined) return this.watchGoodVersion(told);
-    if (!this.world.updates.some(({ node }) => !this.world.isRebooting(node))) this.holdSilence(told);
+    for (const [name, version] of this.world.versions) if (version === firstTarget) this.hadBadVersion.add(name);
+    this.hasVersionRun ||= this.world.names.some(this.world.isUpdated);
+    if (!this.hasVersionRun) this.holdSilence(told);
+    this.watchHarm();
     if (this.deeds.endedAt !== undefined) return this.watchFix();
-    this.hold('a bad version is not complete', !told.isComplete);
     this.watchCanary();
     this.watchVerdict();
+    if (!this.isFaultHidden()) this.hold('a bad version is not complete', !told.isComplete);
     this.watchRescue();
   }
 
@@ -58,6 +72,7 @@ export class Judge {
     const { world, story, deeds } = this;
     const isFinished = isComplete && world.names.every(world.isUpdated);
     if (story.person !== undefined) {
+      if (this.isFaultHidden() && isFinished && deeds.endedAt === undefined) return;
       this.hold('a person hears of a bad version', deeds.reactedAt !== undefined);
       if (deeds.endedAt !== undefined) this.hold(`the rollout finishes once a person ${story.person.ending}`, isFinished, call);
       return;
@@ -66,44 +81,93 @@ export class Judge {
     this.hold('a good version finishes', isFinished || isExplained || !doesLoopFinish(), call);
   }
 
+  /** The manual warns that the fault may never show while the application stays on a host without it. */
+  private isFaultHidden(): boolean {
+    const { world, story } = this;
+    const hasShown = this.verdict !== undefined || victims(world, story).length > 0;
+    return isOneOf(applicationFaults, story.fault) && world.spared.size > 0 && !hasShown;
+  }
+
   private watchGoodVersion(told: Told): void {
     const { call } = told;
-    if (this.world.minute < (this.story.incident?.from ?? Infinity)) this.holdSilence(told);
-    else if (call !== undefined) this.hold('a call names the broken application', call.includes('apps/shop'), call);
+    if (this.world.minute < (this.story.incident?.from ?? Infinity)) {
+      this.isShopProven ||= hasShopRunLong(this.world);
+      return this.holdSilence(told);
+    }
+    if (call !== undefined) this.hold('a call names the broken application', call.includes('apps/shop'), call);
+    if (this.isShopProven) this.hold('two good hours on the version end the blame', told.blamed !== 'apps/shop', call);
   }
 
   private holdSilence({ call }: Told): void {
     this.hold('no person is called without a reason', call === undefined, call);
   }
 
-  /** A person who takes the canary away gets one new canary. */
+  /** A person who takes the canary away, or mends it, gets one new canary. */
   private watchCanary(): void {
     const { world, story, deeds } = this;
     if (!story.hasCanary || !isOneOf(nodeFaults, story.fault)) return;
-    const reached = world.updates.map(({ node }) => node).filter((node) => !deeds.takenAway.has(node));
+    const reached = world.updates.map(({ node }) => node).filter((node) => !deeds.takenAway.has(node) && node !== deeds.mended);
     this.hold('a fault of the node stays on the canary', reached.length <= 1, reached.join(', '));
   }
 
+  /** After harm, earlier canaries vouch for nothing. An acceptance or a new version ends that doubt. */
+  private watchHarm(): void {
+    const { world, story, deeds } = this;
+    if (deeds.endedAt !== undefined && story.person?.ending !== 'repairs') return;
+    if (hasIllNode(world, story)) this.harm = this.now();
+    const [next, second] = this.harm === undefined ? [] : this.updatesAfter(this.harm);
+    if (next === undefined) return;
+    const aloneUntil = next.minute + story.reboot + (story.hasCanary ? soakMinutes : 0);
+    const promise = story.hasCanary ? 'after harm, the next node soaks' : 'after harm, the next node goes alone';
+    const detail = `${second?.node} follows ${next.node}`;
+    this.hold(promise, second === undefined || second.minute >= aloneUntil, detail);
+    if (!story.hasCanary || second?.minute !== world.minute) return;
+    const isFailing = victims(world, story).some(({ node, kind }) => node === next.node && kind !== 'Job');
+    this.hold('after harm, the next node has a trial', !isFailing, detail);
+  }
+
   private watchVerdict(): void {
-    const { world, story } = this;
+    const { world, story, deeds } = this;
+    // A mended host ends the verdict. A failure elsewhere brings a new one, however long the application has run on that host.
+    if (deeds.mended !== undefined && deeds.reactedAt === world.minute - 1) {
+      this.failingSince = undefined;
+      this.verdict = undefined;
+      this.hasCalled = false;
+    }
     this.verdict ??= this.newVerdict();
     if (this.verdict === undefined) return;
-    const { at, ordered } = this.verdict;
+    const { at } = this.verdict;
     if (world.minute >= at + callAfterVerdict) this.hold('a person is called in time', this.hasCalled, `failed long enough at ${at}`);
     if (!isOneOf(applicationFaults, story.fault)) return;
-    const late = world.updates.filter(({ node, minute }) => minute > at && !ordered.includes(node));
+    const late = this.updatesAfter(this.verdict).filter(({ node }) => node !== deeds.mended);
     this.hold('no node is updated after a verdict', late.length === 0, `${late[0]?.node}, failed long enough at ${at}`);
   }
 
-  private newVerdict(): Judge['verdict'] {
+  /** A node that joined up to date may have a stale image, so no verdict is owed for its pods. */
+  private failingPods(): ModelPod[] {
+    const { world, story } = this;
+    return victims(world, story).filter(({ node, container }) => container?.trouble !== 'stuck' && world.wasUpdatedByPool(node!));
+  }
+
+  private newVerdict(): Moment | undefined {
     const { world, story } = this;
     const trouble = story.fault === 'shop is never ready' ? 'unready' : 'crashes';
-    const app = story.fault === 'the network agent crashes' ? 'network' : 'shop';
-    const failing = livePods(world, app).filter((pod) => pod.container?.trouble === trouble && world.versionOf(pod.node!) === firstTarget);
+    const failing = this.failingPods();
     // These pods have never run, so they have failed since they landed. A DaemonSet's pod was there before.
-    const since = Math.min(this.failingSince ?? world.minute, ...failing.map(({ landedAt = world.minute }) => landedAt));
+    const since = Math.min(
+      this.failingSince ?? world.minute,
+      ...failing.map(({ node, landedAt = world.minute }) => Math.max(landedAt, world.bootsAt.get(node!)!)),
+    );
     this.failingSince = failing.length > 0 ? since : undefined;
-    if (world.minute - (this.failingSince ?? Infinity) < verdictAfter[trouble]) return undefined;
+    return world.minute - (this.failingSince ?? Infinity) < verdictAfter[trouble] ? undefined : this.now();
+  }
+
+  private updatesAfter({ at, ordered }: Moment): World['updates'] {
+    return this.world.updates.filter(({ node, minute }) => minute > at && !ordered.includes(node));
+  }
+
+  private now(): Moment {
+    const { world, story } = this;
     // A person's selection is not called off, and machine-controller-manager takes no selection back.
     const isBinding = isByHand(story) || story.kind === 'conductor';
     const isUnderWay = (name: string): boolean =>
@@ -125,8 +189,7 @@ export class Judge {
   private watchFix(): void {
     const { world, story } = this;
     if (story.person?.ending !== 'fixes' || !isOneOf(applicationFaults, story.fault) || this.hasRunOnFix) return;
-    const hadBadVersion = (name: string): boolean => world.updates.some(({ node, version }) => node === name && version === firstTarget);
-    const canaries = world.updates.map(({ node }) => node).filter((node) => !hadBadVersion(node));
+    const canaries = world.updates.map(({ node }) => node).filter((node) => !this.hadBadVersion.has(node));
     this.hold('a verdict lasts until the application runs on the fix', canaries.length <= 1, canaries.join(', '));
     this.hasRunOnFix = world.healthy('shop').some(({ node }) => world.isUpdated(node!));
   }

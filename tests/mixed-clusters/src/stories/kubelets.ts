@@ -1,10 +1,8 @@
 // What becomes of pods and nodes in a mixed cluster: the story's fault, and the failures that have nothing to do with it.
 import type { ModelContainer, ModelPod, Trouble, World } from '../world/world.js';
+import { firstTarget, isFaulty } from './hosts.js';
 import type { Story } from './story.js';
 import { revisions } from './workloads.js';
-
-/** The version that has the story's fault. The next one is the fix. */
-export const firstTarget = 2;
 
 /** Pods leave a dead node after Kubernetes' default toleration. */
 const toleration = 5;
@@ -14,7 +12,7 @@ const diesAfter = 3;
 /** A pod is pending when it lands, whatever becomes of it. */
 const notCreated: ModelContainer = { restarts: 0, trouble: 'stuck' };
 
-function troubleByVersion({ fault }: Story, { app }: ModelPod): Trouble | undefined {
+export function troubleByVersion({ fault }: Story, { app }: ModelPod): Trouble | undefined {
   if (fault === 'the network agent crashes') return app === 'network' ? 'crashes' : 'stuck';
   if (fault === 'no pod starts') return app === 'network' ? undefined : 'stuck';
   if (app !== 'shop') return undefined;
@@ -46,7 +44,7 @@ function usualTrouble(
 
 function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Trouble | undefined {
   if (world.isDown(node)) return 'lost';
-  const byVersion = world.versionOf(node) === firstTarget ? troubleByVersion(story, pod) : undefined;
+  const byVersion = isFaulty(world, node) ? troubleByVersion(story, pod) : undefined;
   return byVersion ?? troubleByIncident(world, story, pod) ?? usualTrouble(world, story, pod);
 }
 
@@ -76,12 +74,10 @@ function runPod(world: World, story: Story, pod: ModelPod, node: string): void {
 }
 
 function killNodes(world: World): void {
-  for (const name of world.names.filter((each) => world.versionOf(each) === firstTarget)) {
+  for (const name of world.names.filter((each) => isFaulty(world, each))) {
     const age = world.minute - world.bootsAt.get(name)!;
     if (age === diesAfter + toleration && world.dead.has(name)) for (const pod of world.podsToDrain(name)) world.stop(pod);
-    if (age !== diesAfter) continue;
-    world.dead.add(name);
-    world.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
+    if (age === diesAfter) world.takeDown(name);
   }
 }
 

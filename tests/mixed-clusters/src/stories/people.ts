@@ -4,13 +4,16 @@ import type { Blocker, PoolStatus, SetAside } from '@gardener-inplace/rollout';
 import { cordon, hasLabel, label, leftAlone, select } from '../world/actors.js';
 import type { Pool } from '../world/drivers.js';
 import type { ModelPod, World } from '../world/world.js';
-import { isByHand, type Person, type Reaction, type Story } from './story.js';
+import { bootOldKernel, downgradePackage, repair } from './hosts.js';
+import { isByHand, pauseMinutes, type Person, type Reaction, type Story } from './story.js';
 import { livePods, type Spec } from './workloads.js';
 
 /** What the person has done so far, for the judge. */
 export interface Deeds {
   reactedAt?: number;
-  /** When they accepted or fixed the version. */
+  /** The host that they have repaired or downgraded. */
+  mended?: string;
+  /** When they accepted, fixed or repaired the version. */
   endedAt?: number;
   /** Nodes that they have deleted or set aside. */
   readonly takenAway: Set<string>;
@@ -27,6 +30,12 @@ export interface Scene {
 /** The names in the brackets that follow these words of a message. */
 const namesAfter = (words: string, { detail }: Blocker): readonly string[] =>
   new RegExp(`${words} \\((.*?)\\)`).exec(detail)?.[1]?.match(/\w+-[\w-]+/g) ?? [];
+
+export function pause({ world, pool, log }: Scene): void {
+  log(`a person pauses the pool until minute ${world.minute + pauseMinutes}`);
+  pool.setPaused(true);
+  world.at(world.minute + pauseMinutes, () => pool.setPaused(false));
+}
 
 export class OnCall {
   readonly deeds: Deeds = { takenAway: new Set() };
@@ -67,7 +76,14 @@ export class OnCall {
     if (node === undefined) return;
     log(`a person ${reaction} (${node})`);
     this.deeds.reactedAt = world.minute;
+    if (this.person.pauses) pause(this.scene);
     switch (reaction) {
+      case 'repairs the host':
+        return this.mend(node, repair);
+      case 'boots the old kernel':
+        return this.mend(node, bootOldKernel);
+      case 'downgrades the package':
+        return this.mend(node, downgradePackage);
       case 'drains the node':
         this.draining = node;
         return this.cordon(node);
@@ -91,6 +107,11 @@ export class OnCall {
     }
   }
 
+  private mend(name: string, how: (world: World, name: string) => void): void {
+    how(this.scene.world, name);
+    this.deeds.mended = name;
+  }
+
   private rescue(blocker: Blocker): void {
     const { world } = this.scene;
     const pods = namesAfter('delete its pods there', blocker);
@@ -105,9 +126,9 @@ export class OnCall {
     this.draining = undefined;
     // The application will run nowhere, so its budget would stop any drain.
     if (this.person.ending === 'accepts') shop.hasBudget = false;
+    else if (this.person.ending === 'repairs') world.isFaultRepaired = true;
     else world.target += 1;
-    for (const name of world.dead) world.setCondition(name, 'Ready', 'True', 'KubeletReady');
-    world.dead.clear();
+    for (const name of world.dead) world.revive(name);
   }
 
   private followAdvice(blocker: Blocker | undefined): void {
@@ -119,7 +140,7 @@ export class OnCall {
     if (type !== 'accept') return;
     if (this.person.ending === 'accepts' && workload !== undefined) this.setAside(workload, { as: 'accepted' });
     // A conductor sees no new target once the nodes that it has updated are gone.
-    const isFixUnseen = story.kind === 'conductor' && !world.names.some((name) => world.bootsAt.has(name));
+    const isFixUnseen = story.kind === 'conductor' && !world.names.some(world.wasUpdatedByPool);
     if (isFixUnseen && workload !== undefined) this.setAside(workload, { as: 'accepted' });
     if (isByHand(story) && blocker?.detail.includes('have a new pod of it start')) this.restartOne(workload!.replace('apps/', ''));
     // A fix goes to the ill node first.
@@ -131,7 +152,7 @@ export class OnCall {
     const { world } = this.scene;
     const isFixed = (name: string): boolean => world.isUpdated(name) && !world.isCordoned(name);
     const pods = livePods(world, app);
-    if (this.person.ending === 'fixes' && world.names.some(isFixed) && pods.every(world.isHealthy) && pods[0]) world.stop(pods[0]);
+    if (this.person.ending !== 'accepts' && world.names.some(isFixed) && pods.every(world.isHealthy) && pods[0]) world.stop(pods[0]);
   }
 
   private tidy(): void {

@@ -2,10 +2,11 @@
 import { kinds, loop } from '../world/drivers.js';
 import { rollOut } from '../world/roll-out.js';
 import { World } from '../world/world.js';
+import { joinNodes } from './hosts.js';
 import { Judge, type Told } from './judge.js';
 import { runKubelets } from './kubelets.js';
-import { OnCall } from './people.js';
-import type { Story } from './story.js';
+import { OnCall, pause } from './people.js';
+import { pauseMinutes, soakMinutes, type Story } from './story.js';
 import { runWorkloads } from './workloads.js';
 
 /** Well over the two hours after which a drain is forced. */
@@ -22,6 +23,7 @@ function clusterOf(story: Story) {
   const world = new World(story.nodes);
   world.rebootMinutes = () => story.reboot;
   const shop = runWorkloads(world, story);
+  joinNodes(world, story);
   runKubelets(world, story);
   return { world, shop };
 }
@@ -33,7 +35,10 @@ function describeShop(world: World): string {
 
 const describeNodes = (world: World): string =>
   world.names
-    .map((name) => `${name} v${world.versionOf(name)}${world.isDown(name) ? ' down' : ''}${world.isCordoned(name) ? ' cordoned' : ''}`)
+    .map(
+      (name) =>
+        `${name} v${world.versionOf(name)}${world.spared.has(name) ? ' spared' : ''}${world.isDown(name) ? ' down' : ''}${world.isCordoned(name) ? ' cordoned' : ''}`,
+    )
     .join(', ');
 
 export function play(story: Story): Outcome {
@@ -48,20 +53,24 @@ export function play(story: Story): Outcome {
   }
 
   while (world.minute < 0) world.tick();
-  const pool = kinds[story.kind]!(world, story.limit, story.hasCanary ? { canary: 1, soak: '10m' } : {});
-  const person = story.person && new OnCall({ world, story, pool, shop, log }, story.person);
+  const pool = kinds[story.kind]!(world, story.limit, story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {});
+  const scene = { world, story, pool, shop, log };
+  const hasPause = story.pausedAt !== undefined || story.person?.pauses === true;
+  const lastMinute = longestStory + (hasPause ? pauseMinutes : 0);
+  if (story.pausedAt !== undefined) world.at(story.pausedAt, () => pause(scene));
+  const person = story.person && new OnCall(scene, story.person);
   const judge = new Judge(world, story, person?.deeds ?? { takenAway: new Set() });
   let told: Told;
   for (; ; world.tick()) {
     pool.act();
     const status = pool.status();
-    told = { isComplete: status.state === 'done', call: status.needsPerson?.detail };
+    told = { isComplete: status.state === 'done', call: status.needsPerson?.detail, blamed: status.blocker?.action?.workload };
     logChange('nodes', describeNodes(world));
     logChange('shop', describeShop(world));
     logChange('blocker', status.blocker?.detail);
     logChange('call', told.call);
     judge.watch(told);
-    if ((told.isComplete && !person?.hasNodesToReturn) || world.minute === longestStory) break;
+    if ((told.isComplete && !person?.hasNodesToReturn) || world.minute === lastMinute) break;
     person?.look(status);
   }
   judge.close(told, () => Number.isFinite(rollOut(clusterOf(story).world, loop, longestStory)));

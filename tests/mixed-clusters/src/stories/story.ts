@@ -17,8 +17,19 @@ const aboutNodes = [
   'sets it aside for repair',
   'sets it aside as gone',
 ] as const;
-export const reactions = [...aboutNodes, 'scales to zero', 'follows the message'] as const;
+const aboutShop = ['scales to zero', 'follows the message'] as const;
+const aboutOneHost = ['repairs the host', 'boots the old kernel'] as const;
+export const reactions = [...aboutNodes, ...aboutShop, ...aboutOneHost, 'downgrades the package'] as const;
 export type Reaction = (typeof reactions)[number];
+
+/** A stale node has an image with the old version, but does not ask for a reboot. */
+export const waysToJoin = ['up to date', 'outdated', 'stale'] as const;
+
+export const soakMinutes = 10;
+/** Longer than the two hours after which a workload has proven the version. */
+export const pauseMinutes = 180;
+/** Earlier seeds keep their stories, because some guard against faults that they once found. */
+const firstSeedWithMoves = 1000;
 
 export interface Application {
   readonly name: string;
@@ -42,7 +53,10 @@ export interface Person {
   /** Reacts as soon as the pool offers to accept something, and not only when called. */
   readonly isWatching: boolean;
   readonly reaction: Reaction;
-  readonly ending: 'accepts' | 'fixes';
+  /** Pauses the pool right after the reaction. */
+  readonly pauses?: boolean;
+  /** `fixes` brings a new version, and `repairs` makes this one work on every host. */
+  readonly ending: 'accepts' | 'fixes' | 'repairs';
   /** From the reaction to the ending. */
   readonly thinksFor: number;
   /** From the ending until the reaction is undone. */
@@ -60,6 +74,9 @@ export interface Story {
   readonly doJobsCrash: boolean;
   readonly fault: Fault;
   readonly incident?: { readonly from: number; readonly until: number };
+  readonly joining?: { readonly at: number; readonly count: number; readonly as: (typeof waysToJoin)[number] };
+  /** When the rollout of a good version is paused. */
+  readonly pausedAt?: number;
   /** A good version gets no help. */
   readonly person?: Person;
 }
@@ -94,10 +111,33 @@ function personOf(pick: Picker, fault: Fault): Person {
   const isAboutNodes = isOneOf(nodeFaults, fault);
   return {
     isWatching: pick(true, false),
-    reaction: isAboutNodes ? pick(...aboutNodes) : pick(...reactions, 'scales to zero', 'follows the message'),
+    reaction: isAboutNodes ? pick(...aboutNodes) : pick(...aboutNodes, ...aboutShop, ...aboutShop),
     ending: isAboutNodes ? 'fixes' : pick('accepts', 'fixes'),
     thinksFor: pick(30, 50),
     tidiesAfter: pick(0, 20),
+  };
+}
+
+/** Adds nodes that join, a person who mends a single host, or an incident at the end of a long pause. */
+function withMoves(pick: Picker, story: Story): Story {
+  const { kind, person, incident } = story;
+  // Only the hosts of an InPlacePool say for themselves whether they need the update.
+  const doHostsReport = kind.startsWith('InPlacePool');
+  const ways = waysToJoin.filter((way) => doHostsReport || way !== 'stale');
+  const joining = { at: pick(1, 8, 20), count: pick(1, 2), as: pick(...ways, 'up to date') };
+  if (story.fault === 'none' || pick(true, false)) return { ...story, joining };
+  if (person === undefined) {
+    const from = incident!.from + pauseMinutes;
+    return { ...story, pausedAt: 25, incident: { from, until: from + 90 } };
+  }
+  const pauses = pick(true, false, false);
+  const reaction = doHostsReport ? pick(...aboutOneHost, 'downgrades the package') : pick(...aboutOneHost);
+  const thinksFor = 90 + (pauses ? pauseMinutes : 0);
+  return {
+    ...story,
+    ...pick({}, {}, { joining }),
+    limit: pick(1, 2, 3),
+    person: { ...person, reaction, pauses, thinksFor, ending: pick(person.ending, 'repairs') },
   };
 }
 
@@ -109,7 +149,7 @@ export function storyOf(seed: number): Story {
   const nodes = pick(4, 5, 6);
   const fault = pick(...faults, 'none', 'shop crashes', 'shop crashes', 'shop crashes', 'shop crashes');
   const from = pick(2, 10, 20);
-  return {
+  const story: Story = {
     kind,
     nodes,
     limit: pick(1, 2),
@@ -122,9 +162,18 @@ export function storyOf(seed: number): Story {
     ...(isOneOf(incidents, fault) && { incident: { from, until: from + pick(15, 40, 90) } }),
     ...(isOneOf([...nodeFaults, ...applicationFaults], fault) && { person: personOf(pick, fault) }),
   };
+  return seed < firstSeedWithMoves ? story : withMoves(pick, story);
 }
 
-export function titleOf({ kind, nodes, limit, hasCanary, fault, person }: Story): string {
+export function titleOf({ kind, nodes, limit, hasCanary, fault, person, joining, pausedAt }: Story): string {
   const pool = `${kind}, ${nodes} nodes, limit ${limit}${hasCanary ? ', canary' : ''}`;
-  return `${pool}; fault: ${fault}${person ? `; a person ${person.reaction} and ${person.ending}` : ''}`;
+  return [
+    pool,
+    `fault: ${fault}`,
+    joining && `joining: ${joining.count} ${joining.as}`,
+    pausedAt && 'paused',
+    person && `a person ${person.reaction}${person.pauses ? ', pauses' : ''} and ${person.ending}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
 }

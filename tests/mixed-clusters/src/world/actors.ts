@@ -60,6 +60,10 @@ export function machineControllerOf(world: World): () => void {
   return () => {
     if (target !== world.target) world.names.filter((name) => !hasLabel(world, name, marks.candidate)).forEach(markCandidate);
     target = world.target;
+    for (const name of world.names.filter((each) => !hasLabel(world, each, marks.pool))) {
+      if (world.isUpdated(name)) label(world, name, { [marks.pool]: 'pool' });
+      else markCandidate(name);
+    }
     for (const name of world.names.filter((each) => hasLabel(world, each, marks.selected) && !world.isDown(each))) {
       if (world.isUpdated(name)) {
         world.store.patch('nodes', name, { spec: { taints: otherTaints(name), unschedulable: null } });

@@ -1,11 +1,20 @@
 // The ways to update a world: the shell loop, and each kind of pool through its public planner.
-import { type InPlacePool, type Machine, type MachineDeployment, type MachineSet, marks, type Result } from '@gardener-inplace/api';
+import {
+  type InPlacePool,
+  type Machine,
+  type MachineDeployment,
+  type MachineSet,
+  marks,
+  type Node,
+  type Result,
+} from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
-import { assignmentOf } from '@gardener-inplace/node-state/agent';
+import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
 import {
   type ConductorPlan,
   type ConductorSnapshot,
   explain,
+  holdPatch,
   nodePools,
   type NodesPlan,
   planConductor,
@@ -21,7 +30,7 @@ import { statusOfPool } from '@gardener-inplace/rollout/machines';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { cordon, drainAndReboot, machineControllerOf, runAgents, selectByHand } from './actors.js';
 import { clientOf } from './client.js';
-import { poolOf } from './machine-pool.js';
+import { machineIn, poolOf } from './machine-pool.js';
 import type { World } from './world.js';
 
 interface Rollout {
@@ -33,6 +42,7 @@ interface Rollout {
 export interface Pool extends Rollout {
   /** Only after `act`. */
   readonly status: () => PoolStatus;
+  readonly setPaused: (isPaused: boolean) => void;
   /** Takes a node or a workload. Returns the code of the error if the pool refuses. */
   readonly setAside: (name: string, decision: SetAside | undefined) => string | undefined;
 }
@@ -70,7 +80,17 @@ function decide(ask: () => Result<Write | undefined>, send: (writes: readonly Wr
 
 const leaseOf = ({ store }: World) => store.list<ConductorSnapshot['lease']>('leases')[0];
 
-/** Gardener passes a new version on to the MachineDeployment, and a person who deletes a node scales it down. */
+/** A node that has joined gets a Machine in the set of its version. */
+function addMachines({ store, names, versionOf, time }: World): void {
+  const known = new Set(store.list<Machine>('machines').map(({ metadata }) => metadata!.labels!['node']));
+  for (const name of names.filter((each) => !known.has(each))) {
+    const set = store.list<MachineSet>('machinesets').find(({ spec }) => spec.template?.spec?.class?.name === `metal-v${versionOf(name)}`)!;
+    store.create('machines', machineIn(set, name), time());
+    store.patch('machinesets', set.metadata!.name!, { spec: { replicas: (set.spec.replicas ?? 0) + 1 } });
+  }
+}
+
+/** Gardener passes a new version on to the MachineDeployment, whose replicas follow the nodes that come and go. */
 function followWorld({ store, names, target }: World): void {
   for (const { metadata } of store.list<Machine>('machines'))
     if (!names.includes(metadata!.labels!['node']!)) store.table('machines').delete(metadata!.name!);
@@ -101,6 +121,7 @@ const machines =
     const named = () => ({ namespace: 'shoot', name: 'pool', snapshot: snapshot() });
     return {
       act() {
+        addMachines(world);
         followWorld(world);
         settle(world, () => {
           runAgents(world);
@@ -112,6 +133,7 @@ const machines =
         return world.names.every(world.isUpdated) && explain(snapshot(), policy, world.time()).isComplete;
       },
       status: () => statusOfPool(snapshot(), policy, world.time()),
+      setPaused: (paused) => void store.patch('machinedeployments', 'pool', { spec: { paused } }),
       setAside: (name, decision) =>
         decide(() => setAsideWrite(named(), name, decision, { now: world.time(), lease: leaseOf(world) }), send),
     };
@@ -134,6 +156,10 @@ const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
       return plan!.state === 'done';
     },
     status: () => plan!.poolStatus,
+    // A conductor has no pause, so a person holds every node.
+    setPaused(isPaused) {
+      for (const name of world.names) world.store.patch('nodes', name, holdPatch(isPaused ? {} : undefined));
+    },
     setAside: (name, decision) =>
       decide(() => setAsideWrite(nodePools(read())[0]!, name, decision, { now: world.time(), lease: leaseOf(world) }), send),
   };
@@ -142,6 +168,8 @@ const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
 const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
   const { read, send } = clientOf(world);
   const decisions = new Map<string, SetAside>();
+  const steering: Record<string, string> = {};
+  const isUpdated = ({ metadata }: Node): boolean => world.isUpdated(metadata!.name!);
   let plan: NodesPlan | undefined;
   return {
     act() {
@@ -149,12 +177,15 @@ const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
         runAgents(world);
         const record = plan?.record;
         const snapshot = { ...read(), otherNodes: [], target: `v${world.target}`, record, setAside: Object.fromEntries(decisions) };
-        plan = planNodes(snapshot, { ...policy, maxUnavailable }, world.time());
+        // Only the caller can tell which version a node has joined with.
+        const options = world.joined.size > 0 ? { isUpdated } : {};
+        plan = planNodes({ ...snapshot, steering }, { ...policy, maxUnavailable }, world.time(), options);
         return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record;
       });
       return plan!.isComplete;
     },
     status: () => plan!.poolStatus,
+    setPaused: (isPaused) => void (steering[marks.paused] = String(isPaused)),
     setAside(name, decision) {
       if (decision === undefined) decisions.delete(name);
       else decisions.set(name, decision);
@@ -163,9 +194,12 @@ const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
   };
 };
 
-/** Agents report every six hours, after a reboot, and when the pool has changed. */
+/** Agents report every six hours, after a reboot or a downgrade, and when the pool has changed. */
 function reportHosts(world: World, pool: InPlacePool, hasChanged: boolean): void {
-  const isDue = (name: string): boolean => hasChanged || world.minute % 360 === 0 || world.bootsAt.get(name) === world.minute;
+  const areAllDue = hasChanged || world.minute % 360 === 0;
+  const isDowngraded = (name: string): boolean =>
+    world.versionOf(name) < world.target && hostReportOf(world.node(name))?.state === 'up-to-date';
+  const isDue = (name: string): boolean => areAllDue || isDowngraded(name) || world.bootsAt.get(name) === world.minute;
   for (const name of world.names.filter(isDue)) {
     const { revision } = assignmentOf(world.node(name), [pool]);
     const report = JSON.stringify({ revision, state: world.isUpdated(name) ? 'up-to-date' : 'outdated', at: world.time() });
@@ -203,6 +237,7 @@ const inPlacePool =
         return plan!.isComplete;
       },
       status: () => plan!.poolStatus,
+      setPaused: (paused) => void patchPool({ spec: { paused } }),
       setAside: (name, decision) => decide(() => setAsideWrite(snapshot(), name, decision, { now: world.time() }), sendToPool),
     };
   };

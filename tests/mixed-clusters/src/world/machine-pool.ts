@@ -48,6 +48,20 @@ const machine = (index: number): Machine => ({
   status: { currentStatus: { phase: 'Running' } },
 });
 
+/** The Machine of a node that joins this set. */
+export const machineIn = ({ metadata, spec }: MachineSet, nodeName: string): Machine => ({
+  apiVersion,
+  kind: 'Machine',
+  metadata: {
+    name: nodeName.replace('node', 'machine'),
+    namespace: 'shoot',
+    labels: { ...metadata?.labels, node: nodeName },
+    ownerReferences: [{ apiVersion, kind: 'MachineSet', name: metadata!.name!, uid: metadata!.uid!, controller: true }],
+  },
+  spec: { class: spec.template!.spec!.class! },
+  status: { currentStatus: { phase: 'Running' } },
+});
+
 const node = (index: number): Node => ({
   apiVersion: 'v1',
   kind: 'Node',

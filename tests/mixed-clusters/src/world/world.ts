@@ -92,16 +92,20 @@ export class World {
   readonly dead = new Set<string>();
   /** Pods that were deleted, or were on a node when it rebooted. */
   readonly killed: string[] = [];
+  /** By node: its version, as far as the cluster can tell. */
+  readonly versions = new Map<string, number>();
+  /** Hosts that escape the fault of that version until their next update: they are repaired, or really run an older one. */
+  readonly spared = new Set<string>();
+  /** The version no longer harms any host. */
+  isFaultRepaired = false;
+  /** Nodes that came after the rollout began. */
+  readonly joined = new Set<string>();
   private readonly transitions = new Map<string, { isOpen: boolean; at: number }>();
-  private readonly versions = new Map<string, number>();
   private created = 0;
 
   constructor(size: number) {
     this.names = Array.from({ length: size }, (_, index) => `node-${index}`);
-    for (const name of this.names) {
-      this.store.create('nodes', { metadata: { name, labels: { 'kubernetes.io/hostname': name } }, spec: {} }, this.time(-1440));
-      this.setCondition(name, 'Ready', 'True', 'KubeletReady');
-    }
+    for (const name of this.names) this.register(name, -1440);
   }
 
   time = (minute = this.minute): string => new Date(Date.UTC(2026, 11, 1) + minute * 60_000).toISOString();
@@ -110,12 +114,19 @@ export class World {
   versionOf = (name: string): number => this.versions.get(name) ?? 1;
   isRebooting = (name: string): boolean => (this.bootsAt.get(name) ?? -Infinity) > this.minute;
   isUpdated = (name: string): boolean => this.versionOf(name) === this.target && !this.isRebooting(name);
+  wasUpdatedByPool = (name: string): boolean => this.updates.some(({ node }) => node === name);
   isDown = (name: string): boolean => this.isRebooting(name) || this.dead.has(name);
   isHealthy = (pod: ModelPod): boolean => pod.goneAt === undefined && pod.readyAt <= this.minute;
   podsOn = (name: string): ModelPod[] => this.pods.filter(({ node }) => node === name);
   podsToDrain = (name: string): ModelPod[] => this.podsOn(name).filter(({ kind }) => kind !== 'DaemonSet');
   healthy = (app: string): ModelPod[] => this.pods.filter((pod) => pod.app === app && this.isHealthy(pod));
   currentBudgets = (): ModelBudget[] => this.budgets.filter(({ exists }) => exists?.() ?? true);
+
+  at(minute: number, act: () => void): void {
+    this.controllers.push(() => {
+      if (this.minute === minute) act();
+    });
+  }
 
   setCondition(name: string, type: string, status: string, reason: string): void {
     this.store.patch('nodes', name, { status: { conditions: [{ type, status, reason, lastTransitionTime: this.time() }] } }, 'strategic');
@@ -170,9 +181,27 @@ export class World {
   reboot(name: string): void {
     for (const pod of this.podsToDrain(name)) this.kill(pod);
     this.versions.set(name, this.target);
+    this.spared.delete(name);
     this.updates.push({ node: name, version: this.target, minute: this.minute });
     this.bootsAt.set(name, this.minute + this.rebootMinutes(name));
     this.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
+  }
+
+  takeDown(name: string): void {
+    if (!this.isDown(name)) this.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
+    this.dead.add(name);
+  }
+
+  revive(name: string): void {
+    if (this.dead.delete(name)) this.setCondition(name, 'Ready', 'True', 'KubeletReady');
+  }
+
+  join(name: string, version: number): void {
+    this.names = [...this.names, name];
+    this.joined.add(name);
+    this.versions.set(name, version);
+    this.bootsAt.set(name, this.minute);
+    this.register(name, this.minute);
   }
 
   /** The machine goes for good, and its pods with it. */
@@ -194,6 +223,11 @@ export class World {
     const budgets = this.currentBudgets();
     for (const name of this.transitions.keys()) if (!budgets.some((each) => each.name === name)) this.transitions.delete(name);
     for (const budget of budgets) this.lastTransition(budget);
+  }
+
+  private register(name: string, minute: number): void {
+    this.store.create('nodes', { metadata: { name, labels: { 'kubernetes.io/hostname': name } }, spec: {} }, this.time(minute));
+    this.setCondition(name, 'Ready', 'True', 'KubeletReady');
   }
 
   /** Avoids soft taints, and then spreads the app. */

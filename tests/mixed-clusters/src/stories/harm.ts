@@ -1,0 +1,32 @@
+// What the version has really done, read from pods and hosts.
+import type { ModelPod, World } from '../world/world.js';
+import { isFaulty } from './hosts.js';
+import { troubleByVersion } from './kubelets.js';
+import type { Story } from './story.js';
+
+/** Minutes of failure until the version is held to be bad. A pod that shows no error may be loading. */
+export const verdictAfter = { crashes: 5, unready: 30 } as const;
+/** Two hours, and ten minutes to spare. */
+const provenAfter = 130;
+
+/** The pods that fail because of the version, on any node. */
+export const victims = (world: World, story: Story): ModelPod[] =>
+  world.names
+    .filter((name) => isFaulty(world, name))
+    .flatMap(world.podsOn)
+    .filter((pod) => pod.goneAt === undefined && pod.container?.trouble !== undefined)
+    .filter((pod) => pod.container?.trouble === troubleByVersion(story, pod));
+
+/** Whether a node that the pool has updated is down, or has a pod that has failed for long enough. */
+export function hasIllNode(world: World, story: Story): boolean {
+  function hasFailed({ node, container, landedAt = -Infinity }: ModelPod): boolean {
+    const allowed = container?.trouble === 'crashes' ? verdictAfter.crashes : verdictAfter.unready;
+    return world.minute - Math.max(landedAt, world.bootsAt.get(node!)!) >= allowed;
+  }
+  const withFailedPod = victims(world, story).flatMap((pod) => (hasFailed(pod) ? pod.node! : []));
+  return [...world.dead, ...withFailedPod].some(world.wasUpdatedByPool);
+}
+
+/** Whether a pod of `shop` has run for over two hours on a node that the pool has updated. */
+export const hasShopRunLong = (world: World): boolean =>
+  world.healthy('shop').some(({ node, readyAt }) => world.wasUpdatedByPool(node!) && world.minute - readyAt >= provenAfter);
