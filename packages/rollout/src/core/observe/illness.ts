@@ -28,7 +28,7 @@ export interface Health {
   /** Those of them that stand against the version. */
   readonly verdicts: readonly FailedWorkload[];
   readonly harms: RolloutProgress['harms'];
-  /** Some of that is not over. */
+  /** A node is ill or a verdict stands, so only a fix may start. */
   readonly isHarmed: boolean;
 }
 
@@ -84,7 +84,7 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
   const signs = signsOfHarm(context, progress, { findings, verdicts, updated });
   return {
     harms: followHarms(context, progress, signs, witnesses),
-    isHarmed: signs.length + ill.size + verdicts.length > 0,
+    isHarmed: ill.size + verdicts.length > 0,
     updated,
     findings,
     failedWorkloads,

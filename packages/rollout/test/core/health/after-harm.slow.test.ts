@@ -96,15 +96,18 @@ describe.each(automatic)('%s', (kind) => {
   });
 
   it.each([
-    [3, 3],
-    [7, 1],
-  ])('after a canary has failed a check for %i minutes, %i nodes start', (minutes, starts) => {
+    [6, 3, 3],
+    [6, 7, 1],
+    [12, 7, 1],
+  ])('after a canary has passed a check for %i minutes and failed it for %i, %i nodes start', (passing, failing, starts) => {
     const pool = kinds[kind]({ ...withCanary, maxUnavailable: 3, checks: [{ name: 'latency', url, when: 'after' }] }, 6);
     const caller = new Caller(pool);
-    pool.update(first);
-    caller.watch(6);
+    pool.after(0);
+    holdWaiting(pool, true).update(first);
+    caller.watch(passing);
     caller.respond = () => false;
-    caller.watch(minutes);
+    caller.watch(failing);
+    holdWaiting(pool, false);
     caller.respond = () => true;
     expect(caller.watch(12) - 1).toBe(starts);
   });
