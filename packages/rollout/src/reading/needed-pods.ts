@@ -70,10 +70,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const away = rolling.length === 0 ? [] : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
   const described =
     about === 'reports' || node !== undefined ? members : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
-  const proving = rolling.flatMap((pool) => [
-    ...updatedWithin(pool, day, now),
-    ...pool.members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (updatedAt ?? marks.lastUpdate)),
-  ]);
+  const proving = rolling.flatMap((pool) => [...updatedWithin(pool, day, now), ...upToDate(pool)]);
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
@@ -112,6 +109,12 @@ const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
 
 const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): readonly PoolNode[] =>
   members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
+
+/** The updated nodes. Once drains have moved pods, those count on nodes that have joined too. */
+function upToDate({ members, progress }: Pool): readonly PoolNode[] {
+  const hasMovedPods = progress.some(({ wasReady }) => wasReady !== undefined);
+  return members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (hasMovedPods || (updatedAt ?? marks.lastUpdate)));
+}
 
 /** The nodes of a rollout, and for a day those of the last one. */
 const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [
