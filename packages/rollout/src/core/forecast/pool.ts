@@ -235,13 +235,14 @@ export class SimulatedPool {
       return each?.isDown === true && rooms.get(each.group)!.coversUnavailable && isOpen(each);
     };
     function* admit(ordered: readonly Node[], mayGo = (_: Node): boolean => true): Iterable<Node> {
-      const [reserved, left] = [budgets.reservedBy(away), new Map(open)];
+      const reserved = budgets.reservedBy(away);
+      const left = new Map(rooms);
       for (const node of ordered) {
         const each = seen.get(node)!;
-        const { group } = each;
-        const room = isCounted(node) || (!each.isWorking && behind.includes(each)) ? rooms.get(group)!.remaining : left.get(group)!;
-        if (room <= 0 || reserved.shortage(nameOf(node)) !== undefined || !mayGo(node)) continue;
-        left.set(group, left.get(group)! - 1);
+        const room = left.get(each.group)!;
+        const cost = isCounted(node) || (!each.isWorking && behind.includes(each)) ? 0 : 1;
+        if (room.remaining <= 0 || room.free < cost || reserved.shortage(nameOf(node)) !== undefined || !mayGo(node)) continue;
+        left.set(each.group, { ...room, free: room.free - cost, remaining: room.remaining - 1 });
         reserved.reserve(nameOf(node));
         yield node;
       }
