@@ -7,7 +7,7 @@ import { indexEvictions } from './evictions.js';
 import { longestGrace } from './force.js';
 import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
-import { lastingBlocker, overriddenBudgets, standingBlocker } from './override.js';
+import { lastingBlocker, overriddenBudgets, bindingBlocker } from './override.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
@@ -82,8 +82,7 @@ export function drainFacts(
     now: now === undefined ? undefined : requireTimestamp(now, 'checkDrain: now'),
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
-    isOverridden: (pod, eviction = evictionOf(pod)) =>
-      Boolean(eviction && lastingBlocker(eviction) && !standingBlocker(eviction, override)),
+    isOverridden: (pod, eviction = evictionOf(pod)) => Boolean(eviction && lastingBlocker(eviction) && !bindingBlocker(eviction, override)),
     replicasOf: indexReplicas(pods),
     localClaims: indexLocalClaims(volumes, nodes),
     missingFeatures: indexFeatures(nodes, requiredFeatures),

@@ -3,7 +3,7 @@ import { groupBy, lazy, memoized, podName } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
 import { allowedBy, budgetName, type DrainBlocker } from './budgets.js';
 import { type Eviction, type EvictionFacts, type Evictions, indexEvictions, Reservations } from './evictions.js';
-import { type Override, standingBlocker } from './override.js';
+import { type Override, bindingBlocker } from './override.js';
 
 export interface DisruptionFacts extends EvictionFacts {
   /** The nodes that are being drained or are about to be, in any pool. */
@@ -17,7 +17,7 @@ export interface DisruptionFacts extends EvictionFacts {
 export interface Disruptions extends Evictions {
   readonly facts: DisruptionFacts;
   /** Why waiting will not let a pod leave, unless the policy overrides that. */
-  readonly standing: (eviction: Eviction) => DrainBlocker | undefined;
+  readonly binding: (eviction: Eviction) => DrainBlocker | undefined;
   /** A pod of the node whose budget has no room beside what the running drains need. */
   readonly short: Reservations['shortage'];
   /** A fresh copy of those reservations, to add nodes to. */
@@ -34,7 +34,7 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
     ...evictions,
     facts,
     reservations,
-    standing: (eviction) => standingBlocker(eviction, override),
+    binding: (eviction) => bindingBlocker(eviction, override),
     short(node) {
       const usedUp = evictions.on(node).find(({ blocker }) => blocker?.code === 'BUDGET_USED_UP');
       return usedUp === undefined ? reserved().shortage(node) : { pod: podName(usedUp.pod), budget: budgetName(usedUp.budgets[0]!) };

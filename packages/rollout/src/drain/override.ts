@@ -25,7 +25,7 @@ export const lastingBlocker = ({ blocker, deadlock }: Eviction): DrainBlocker | 
   deadlock ?? (blocker?.code === 'BUDGET_USED_UP' ? undefined : blocker);
 
 /** The same, unless the policy overrides it. */
-export function standingBlocker(eviction: Eviction, { budgets: chosen, rolloutStart = Infinity }: Override): DrainBlocker | undefined {
+export function bindingBlocker(eviction: Eviction, { budgets: chosen, rolloutStart = Infinity }: Override): DrainBlocker | undefined {
   const blocker = lastingBlocker(eviction);
   if (blocker === undefined || !chosen) return blocker;
   if (chosen !== true) return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;

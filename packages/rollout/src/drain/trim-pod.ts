@@ -19,7 +19,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   // Each pod of a DaemonSet has an affinity of its own, and never needs another node.
   const moves = staysBecause({ metadata }) === undefined ? spec : undefined;
   const required = moves && requiredAffinity({ spec: moves });
-  const hasWaited = status !== undefined && landedAt({ metadata, status }) > landedAt({ metadata });
+  const hasWaited = status !== undefined && landedAt({ metadata, status }) !== landedAt({ metadata });
   // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
   return {
     metadata: {

@@ -1,5 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
-import { minute } from './time.js';
+import { minute, timeOf } from './time.js';
 
 type ApiStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
@@ -20,9 +20,10 @@ export interface ContainerStatus extends Omit<ApiStatus, 'state'> {
 export const wasEndedByReboot = ({ exitCode, reason = 'Unknown' }: Exit = {}): boolean => exitCode === 255 && reason === 'Unknown';
 
 /** When the pod got its node, in milliseconds. Most get one at once, so a cache need not keep their `startTime`. */
-export function landedAt({ metadata, status }: Pod): number {
-  const created = Date.parse(metadata?.creationTimestamp ?? '');
-  const started = Date.parse(status?.startTime ?? '');
+export function landedAt({ metadata, status }: Pod): number | undefined {
+  const created = timeOf(metadata?.creationTimestamp);
+  const started = timeOf(status?.startTime);
+  if (created === undefined || started === undefined) return created;
   return started - created > minute ? started : created;
 }
 

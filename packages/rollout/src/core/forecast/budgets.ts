@@ -1,7 +1,7 @@
 import { budgetName, causeOf } from '../../drain/budgets.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
-import { standingBlocker } from '../../drain/override.js';
+import { bindingBlocker } from '../../drain/override.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { ForecastInput } from './input.js';
@@ -26,7 +26,7 @@ export function modelBudgets({ nodes, pods = [], budgets = [], drains }: Omit<Fo
       const { settings } = byName.get(node)!;
       for (const eviction of settings.isDrainForced === true ? [] : evictions.on(node)) {
         const isStuck = eviction.blocker?.code === 'BUDGET_USED_UP';
-        const blocker = isStuck ? eviction.blocker : standingBlocker(eviction, { budgets: drains?.override.budgets });
+        const blocker = isStuck ? eviction.blocker : bindingBlocker(eviction, { budgets: drains?.override.budgets });
         if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), blocker);
       }
       return undefined;

@@ -33,8 +33,8 @@ function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blo
   const needsRoom = !canGiveBack || (each.selection === 'handed-over' && hasDrainLimit(policy, each.settings));
   for (const eviction of disruptions.on(each.name)) {
     const { blocker, deadlock } = eviction;
-    const standing = canGiveBack && deadlock === undefined ? undefined : disruptions.standing(eviction);
-    if (standing !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(standing), standing);
+    const binding = canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
+    if (binding !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(binding), binding);
     if (needsRoom && blocker?.code === 'BUDGET_USED_UP')
       return blocked('BUDGET_IN_USE', causeOf(blocker), outlastsUpdates(eviction) ? blocker : {});
   }
@@ -112,7 +112,7 @@ export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { na
   const last = 'the drain is tried when no other node can go';
   for (const eviction of disruptions.on(name)) {
     const isTried = eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
-    const found = isTried ? eviction.blocker : eviction.blocker && disruptions.standing(eviction);
+    const found = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
     if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; ${last}`, found);
   }
   const { count = 0, reason } = refusalOf(node) ?? {};
@@ -123,7 +123,7 @@ export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { na
 /** Such nodes go last and alone: two drains may each need the other's node, and a node that can go soon should not wait for hours. */
 export function mayTry(rollout: RolloutContext): boolean {
   const isAboutToGo = (each: RolloutNode): boolean =>
-    rollout.disruptions.on(each.name).every((eviction) => rollout.disruptions.standing(eviction) === undefined) &&
+    rollout.disruptions.on(each.name).every((eviction) => rollout.disruptions.binding(eviction) === undefined) &&
     usedByUpdates(rollout, each)?.until !== undefined;
   const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
   return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));

@@ -132,7 +132,7 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   if (!rests(found)) return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
   const until = isoTime(restsUntil(found));
   const eviction = rollout.disruptions.on(each.name).find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
-  const remedy = eviction && (rollout.disruptions.standing(eviction) ?? eviction.blocker)?.help;
+  const remedy = eviction && (rollout.disruptions.binding(eviction) ?? eviction.blocker)?.help;
   const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;
   return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${until}`, { help, until });
 }

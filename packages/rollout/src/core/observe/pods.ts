@@ -10,7 +10,7 @@ import {
   lastCrashOf,
   wasEndedByReboot,
 } from '../../objects/pod-status.js';
-import { minute } from '../../objects/time.js';
+import { minute, timeOf } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
 /** A pod that is merely starting must not restart a soak. */
@@ -59,9 +59,10 @@ export const isCrashLooping = (pod: Pod): boolean =>
   isActive(pod) && containersOf(pod).some((status) => isBackedOff(status) && !hasExitedCleanly(status));
 
 export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boolean =>
-  containersOf(pod).some(
-    (status) => !wasEndedByReboot(status.lastState?.terminated) && Math.abs(time - Date.parse(lastCrashOf(status) ?? '')) < milliseconds,
-  );
+  containersOf(pod).some((status) => {
+    const crashedAt = wasEndedByReboot(status.lastState?.terminated) ? undefined : timeOf(lastCrashOf(status));
+    return crashedAt !== undefined && Math.abs(time - crashedAt) < milliseconds;
+  });
 
 /** What is wrong with a pod. */
 export interface Symptom {
@@ -102,10 +103,10 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   const error = containersOf(pod).map(errorOf).find(Boolean);
   const hasError = error !== undefined || isCrashLooping(pod);
   // The API server dates the creation. The other times are the host's, whose clock may be ahead.
-  const created = Date.parse(pod.metadata?.creationTimestamp ?? '');
-  const isLoading = !hasError && time - created < loadingAllowance && staysBecause(pod) === undefined;
-  const changes = [ready, findCondition(node, 'Ready')].map((each) => Date.parse(each?.lastTransitionTime ?? '') || 0);
-  const latest = Math.max(created || 0, ...changes.filter((each) => each < time + startupAllowance));
+  const created = timeOf(pod.metadata?.creationTimestamp);
+  const isLoading = !hasError && created !== undefined && time - created < loadingAllowance && staysBecause(pod) === undefined;
+  const changes = [ready, findCondition(node, 'Ready')].map((each) => timeOf(each?.lastTransitionTime) ?? 0);
+  const latest = Math.max(created ?? 0, ...changes.filter((each) => each < time + startupAllowance));
   const since = isLoading ? created : latest || (changes[0] ? 0 : time);
   const until = since + (isLoading ? loadingAllowance : startupAllowance);
   const stage = time >= until ? 'failed' : hasError || time - since > startupAllowance ? 'slow' : 'starting';
@@ -128,8 +129,7 @@ export function nothingStarts(pods: readonly Pod[], workloads: number): boolean 
 
 export const problemOf = (pod: Pod): string => `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
 
-const arrivalOf = ({ metadata, status }: Pod): number =>
-  Math.max(Date.parse(metadata?.creationTimestamp ?? '') || 0, Date.parse(status?.startTime ?? '') || 0);
+const arrivalOf = ({ metadata, status }: Pod): number => Math.max(timeOf(metadata?.creationTimestamp) ?? 0, timeOf(status?.startTime) ?? 0);
 
 const rejectedPods = (pods: readonly Pod[], startedAt: number): readonly Pod[] =>
   pods.filter((pod) => isRejected(pod) && arrivalOf(pod) >= startedAt).sort((a, b) => arrivalOf(a) - arrivalOf(b));
@@ -142,7 +142,7 @@ export function rejectionProblem(pods: readonly Pod[], startedAt: number, time: 
   const last = rejected.at(-1);
   if (last === undefined) return undefined;
   const isAdmittedSince = (pod: Pod): boolean =>
-    isActive(pod) && isReady(pod) && Date.parse(pod.metadata?.creationTimestamp ?? '') > arrivalOf(last);
+    isActive(pod) && isReady(pod) && (timeOf(pod.metadata?.creationTimestamp) ?? 0) > arrivalOf(last);
   if (rejected.length >= lastingRejections && !pods.some(isAdmittedSince))
     return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
@@ -161,12 +161,12 @@ export interface Trouble {
  */
 export function troublesOf(node: Node, pods: readonly Pod[], startedAt: number, counts: (pod: Pod) => boolean) {
   const crashes = pods.filter(isActive).flatMap((pod) => {
-    const time = Math.max(0, ...containersOf(pod).map((status) => Date.parse(lastCrashOf(status) ?? '') || 0));
+    const time = Math.max(0, ...containersOf(pod).map((status) => timeOf(lastCrashOf(status)) ?? 0));
     return time > 0 && counts(pod) ? { time, cause: `pod ${podName(pod)} crashed` } : [];
   });
   const rejections = rejectedPods(pods, startedAt).map((pod) => ({ time: arrivalOf(pod), cause: rejectionOf(pod) }));
   const outage: Trouble = {
-    time: Date.parse(findCondition(node, 'Ready')?.lastTransitionTime ?? '') || 0,
+    time: timeOf(findCondition(node, 'Ready')?.lastTransitionTime) ?? 0,
     cause: 'the node was not ready',
   };
   return { outage, others: [...crashes, ...rejections].filter(({ time }) => time > 0) };

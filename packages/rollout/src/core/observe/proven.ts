@@ -76,7 +76,8 @@ export function provenWorkloads(context: StartContext, progress: RolloutProgress
       const key = witnessKey(pod);
       if ((found.get(key) ?? 0) >= covers || failing.has(key) || harmed.includes(namedWorkloadOf(pod).name)) continue;
       const wellUntil = lastWell(pod, time);
-      if (wellUntil !== undefined && wellUntil - Math.max(landedAt(pod), endedAt) >= needed) found.set(key, covers);
+      const landed = landedAt(pod);
+      if (wellUntil !== undefined && landed !== undefined && wellUntil - Math.max(landed, endedAt) >= needed) found.set(key, covers);
     }
   }
   const kept = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);

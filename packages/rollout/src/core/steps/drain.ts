@@ -175,7 +175,7 @@ export function whyStuck(rollout: RolloutContext, { cause, eviction }: StuckPod,
  */
 function deletablePods({ policy, disruptions }: RolloutContext, each: RolloutNode, pods: readonly Pod[], stuck: readonly StuckPod[]) {
   const lasting = disruptions.on(each.name).filter(lastingBlocker);
-  if (policy.onDrainTimeout !== undefined || lasting.some(disruptions.standing)) return [];
+  if (policy.onDrainTimeout !== undefined || lasting.some(disruptions.binding)) return [];
   const found = hasDrainLimit(policy, each.settings) ? pods : lasting.map(({ pod }) => pod);
   const isLeaving = (pod: Pod): boolean => isTerminating(pod) && !stuck.some((one) => one.pod === pod);
   return pods.every((pod) => found.includes(pod) || isLeaving(pod)) ? found : [];
