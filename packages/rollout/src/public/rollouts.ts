@@ -43,6 +43,7 @@ export const evictedWorkloads = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<N
 
 /**
  * The nodes that a record of `planNodes` or of an InPlacePool still follows. A snapshot needs their pods even if they have left the pool.
+ * An unreadable record names no node, and the planner stops for it.
  *
  * @example nodesInRecord({ record: pool.status?.record }).has('metal-1')
  */

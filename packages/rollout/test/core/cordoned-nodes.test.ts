@@ -25,6 +25,14 @@ describe.each(['Machines', 'planNodes', 'InPlacePool'] as const)('%s', (kind) =>
     expect(pool.pods).toHaveLength(cordoned.length - expected.length);
   });
 
+  it('a node that can take pods is preferred as the canary', () => {
+    const pool = withCordons(kinds[kind]({ skipForeignCordons: false, maxUnavailable: 3, canary: 1, soak: '10m' }, 4), [first]);
+    expect(pool.forecast().waves[0]?.nodes).toEqual([second]);
+    expect(pool.run(2).started).toEqual([second]);
+    pool.update(second);
+    expect(pool.run(12).started).toContain(first);
+  });
+
   it('the node keeps its cordon, and the others follow once that is gone', () => {
     const pool = withCordons(kinds[kind]({ skipForeignCordons: false }, 4), [second]);
     expect([pool.update(second), pool.state()]).toEqual([1, 'away 2']);

@@ -5,6 +5,7 @@ import { minute, timestamp } from '../../objects/time.js';
 import { type CandidateView, settingOf } from '../../policy/policy.js';
 import { automatic, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
+import { isCanaryNext } from '../proof/canaries.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -106,7 +107,7 @@ function withoutLast(context: StartContext, waiting: readonly RolloutNode[]): re
 
 /** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
 export function inTurn(
-  { context, tracks }: Observation,
+  seen: Observation,
   nodes: readonly Node[],
   {
     turns,
@@ -114,11 +115,15 @@ export function inTurn(
     loaded,
   }: { readonly turns: ReadonlyMap<string, unknown>; readonly first: ReadonlySet<Node>; readonly loaded?: ReadonlySet<Node> },
 ): readonly Node[] {
+  const { context, tracks } = seen;
   const ordered = orderCandidates(nodes, context);
+  const picksCanary = isCanaryNext(seen);
   const rankOf = (node: Node): number => {
     // A node that was announced or closed keeps its turn.
     if (isAnnounced(context, nameOf(node))) return 0;
     if (turns.has(nameOf(node))) return 1;
+    // Someone else's cordon stays after the update, and a canary has to take pods.
+    if (picksCanary && node.spec?.unschedulable === true && !tracks.has(nameOf(node))) return 6;
     return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : loaded?.has(node) ? 3 : 4) : 5;
   };
   const ranks = new Map(ordered.map((node) => [node, rankOf(node)]));

@@ -1,7 +1,7 @@
 // The verdict on a version. It is kept by workload, and not by pod or node, so that taking those away ends nothing.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
-import { minute } from '../../objects/time.js';
+import { minute, timeOf } from '../../objects/time.js';
 import { harmsSince, type Roles, type RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { Harm } from '../record/harm.js';
@@ -25,6 +25,10 @@ const isSighting = (finding: Finding): finding is Sighting => finding.wasWell ==
 
 /** A pod that is only slow has not failed yet. */
 export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean => hasError === true || stage === 'failed';
+
+/** For how many milliseconds the workload has failed in all. */
+export const failureTime = ({ failedFor = 0, failingSince }: FailedWorkload, time: number): number =>
+  failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
 
 export const isAllowed = ({ rules }: StartContext, { name, lastingName }: FailedWorkload): boolean =>
   rules.mayChange(name) || rules.mayChange(lastingName);
@@ -148,7 +152,7 @@ function follow(
   const hasRecovered = evidence.pods.some((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
   if (hasRecovered && wellSince !== undefined && time >= Date.parse(wellSince) + shortestRun) return undefined;
 
-  const failedFor = (before.failedFor ?? 0) + Math.max(0, time - Date.parse(before.failingSince ?? now));
+  const failedFor = failureTime(before, time);
   const stands = before.stands === true || failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
   const hasNewTarget = before.hasNewTarget === true && !failing.some(({ node }) => node.state === 'done');
   const { kind, name, lastingName, witness, trouble, seen, seenAt } = before;

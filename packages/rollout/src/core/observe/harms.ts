@@ -1,13 +1,13 @@
 // Which harm the updated nodes have shown. An entry goes only if we see that the version was not at fault, or that a person allows it.
 import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
-import { day, minute, timeOf } from '../../objects/time.js';
+import { day, minute, timeOf, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { type Harm, isAboutAll, unanswered } from '../record/harm.js';
+import { answered, type Harm, isAboutAll, unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { isAccepted, isAllowed } from './failed-workloads.js';
+import { failureTime, isAccepted, isAllowed } from './failed-workloads.js';
 import { isJustBack } from './kept-slots.js';
 import { isNodeDown } from './known-versions.js';
 import { startupAllowance } from './pods.js';
@@ -43,13 +43,15 @@ function failingChecks({ time }: StartContext, { checks = [], tracked = [] }: Ro
 /** The harm that the pool's target shows at the moment. */
 export function signsOfHarm(context: StartContext, progress: RolloutProgress, facts: Facts): readonly Sign[] {
   const { rules, nodeNamed, time } = context;
-  const { canaries, tracked = [], ill } = progress;
+  const { canaries, tracked = [], failedWorkloads = [], ill } = progress;
   const isStarting = (each: RolloutNode): boolean =>
     isJustBack(each, time) && tracked.some(({ name, state }) => name === each.name && (state === 'updating' || state === 'worse'));
   const isCompared = ({ name }: RolloutNode): boolean => rules.isCompared || canaries.includes(name);
   // A node with a baseline is ill only after five minutes, which is time enough to boot the old kernel.
   const down = facts.updated.filter((each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each));
-  const ofThisTarget = facts.verdicts.filter(({ hasNewTarget }) => hasNewTarget !== true);
+  // A failure that ended while no controller was running may have lasted until now.
+  const lasting = failedWorkloads.filter((each) => each.failingSince !== undefined && failureTime(each, time) >= startupAllowance);
+  const ofThisTarget = [...facts.verdicts, ...lasting].filter(({ hasNewTarget }) => hasNewTarget !== true);
   const signs = [
     ...facts.findings.filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting').flatMap(signsIn),
     ...down.map(({ name }) => ({ node: name })),
@@ -88,16 +90,17 @@ export function followHarms(
     if (node !== undefined && isAccepted(context, node)) return true;
     return subject !== undefined && (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
   };
-  const isOfLastUpdate = ({ node = '', seenAt }: Harm): boolean => {
+  const updatedAt = ({ node = '' }: Sign): number => {
     const each = nodeNamed(node);
-    const updatedAt = (each && successTime(each.marks)) ?? 0;
-    // The host's clock may be ahead.
-    return updatedAt <= Date.parse(seenAt) || updatedAt > time;
+    return (each && successTime(each.marks)) ?? 0;
   };
+  const isOfLastUpdate = (harm: Harm): boolean => updatedAt(harm) <= Date.parse(harm.seenAt);
+  // The host's clock may be ahead, and harm must not look older than the update.
+  const dated = (sign: Sign): Harm => ({ ...sign, seenAt: updatedAt(sign) > time ? timestamp(updatedAt(sign)) : now });
   const open = unanswered(harms);
   if (open.some(isAboutAll)) return harms;
   const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
-  const added = signs.filter((sign) => !known.has(keyOf(sign))).map((sign) => ({ ...sign, seenAt: now }));
+  const added = signs.filter((sign) => !known.has(keyOf(sign))).map(dated);
   const unexplained = [...harms, ...briefFailures(context, failedWorkloads), ...added].filter((each) => !isExplained(each));
   const latest = new Map(unexplained.map((each) => [keyOf(each), each]));
   const all = [...latest.values()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
@@ -106,8 +109,13 @@ export function followHarms(
   return [{ seenAt: now, isAnswered: unanswered(all).length === 0 || undefined }];
 }
 
-/** A new target is another version. A standing pool's next round may bring the same one, while its last nodes are still watched. */
-export function harmsInNewRollout({ isNewRollout, isNewRound, time }: StartContext, { harms }: RolloutProgress): RolloutProgress['harms'] {
-  if (isNewRollout === true && isNewRound !== true) return undefined;
-  return harms?.filter(({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day);
+/**
+ * A new target is another version, and has its own canary. But a standing pool's next round may bring the same version, and a downgraded
+ * host may not ask for a new target.
+ */
+export function harmsInNewRollout(context: StartContext, { harms }: RolloutProgress): RolloutProgress['harms'] {
+  const { isNewRollout, isNewRound, isStanding, time } = context;
+  const recent = harms?.filter(({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day);
+  if (isNewRollout !== true || isNewRound === true) return recent;
+  return isStanding === true ? answered(recent) : undefined;
 }

@@ -54,7 +54,7 @@ function lastWell(pod: Pod, time: number): number | undefined {
  * @param soaking these canaries prove nothing yet: a crash has to restart their soak, however long that has taken
  */
 export function provenWorkloads(context: StartContext, progress: RolloutProgress, soaking: readonly string[]): RolloutProgress['proven'] {
-  const { members = [], podsOn, rules, time } = context;
+  const { members = [], podsOn, rules, setAside, time } = context;
   const { proven = {}, failedWorkloads = [], harms = [], ill } = progress;
   if (members.length === 0) return progress.proven;
   const updates = recentUpdates(context);
@@ -68,8 +68,11 @@ export function provenWorkloads(context: StartContext, progress: RolloutProgress
 
   const failing = new Set(failedWorkloads.filter((each) => each.stands === true || each.failingSince).map(({ witness }) => witness));
   const needed = provingTime(rules);
+  // A node that is set aside is not watched, so its harm would not show.
+  const vouches = (each: RolloutNode): boolean =>
+    !soaking.includes(each.name) && !setAside?.has(each.name) && own(ill, each.name) === undefined && !hasShownHarm(harms, each);
   for (const { node, endedAt, covers } of updates) {
-    if (time - endedAt < needed || soaking.includes(node.name) || own(ill, node.name) !== undefined || hasShownHarm(harms, node)) continue;
+    if (time - endedAt < needed || !vouches(node)) continue;
     // A person who takes the version off one host may do so on all that had it then.
     const harmed = harmsSince(harms, node).map(({ subject }) => subject);
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {

@@ -6,11 +6,11 @@ import type { Health } from '../observe/illness.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { unanswered } from '../record/harm.js';
+import { answered, unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { followSoak } from './soak.js';
-import { beginAgain, hasSoaked, type ProofFacts, retrialNode, runningTrial } from './state.js';
+import { beginAgain, hasSoaked, type ProofFacts, retrialNode, runningTrial, untriedCanaries } from './state.js';
 import { dueTrial, observeTrials } from './trial.js';
 
 /** Brings the canaries, their soak and their trial up to date. */
@@ -25,10 +25,9 @@ export function followProof(given: StartContext, context: StartContext, before: 
     nodeNamed(name)?.state !== 'waiting' &&
     nodeNamed(name)?.selection !== 'by-person';
   const kept = tried.canaries.filter(serves);
-  const hasLostUnwell = tried.canaries.some(
-    (name) => !kept.includes(name) && (wasUnwell(context, name) || hasDiedAlone(context, seen, name)),
-  );
-  const progress = hasLostUnwell ? beginAgain(tried, kept, tried.restartedBy) : tried;
+  const gone = tried.canaries.filter((name) => !kept.includes(name));
+  const isVoid = gone.some((name) => wasUnwell(context, name) || wasNeededForTrial(context, seen, name));
+  const progress = isVoid ? beginAgain(tried, kept, tried.restartedBy) : tried;
   if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   // A failure that the policy has tolerated must not come back as a failed canary.
   const isOldFailure = (name: string): boolean => progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
@@ -43,9 +42,11 @@ function wasUnwell({ progress }: StartContext, name: string): boolean {
   return isWorse || failedTrials > 0 || own(ill, name) !== undefined || failedWorkloads.some(({ nodes }) => nodes.includes(name));
 }
 
-/** A canary that goes down after its 24 hours stops nothing. But without another updated node, no drain could try the version. */
-function hasDiedAlone(context: StartContext, { updated }: Health, name: string): boolean {
-  const each = context.nodeNamed(name);
+/** Whether no drain could try the version without this canary: after harm, or if it was the only updated node and has gone down. */
+function wasNeededForTrial(context: StartContext, { updated }: Health, name: string): boolean {
+  const { progress, nodeNamed } = context;
+  if (progress?.harms !== undefined && untriedCanaries(progress).includes(name)) return true;
+  const each = nodeNamed(name);
   return updated.length === 0 && each !== undefined && isNodeDown(context, each);
 }
 
@@ -61,11 +62,11 @@ function followSuccessor({ rules, nodes, nodeNamed }: StartContext, progress: Ro
   const each = nodeNamed(progress.successor);
   const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
   if (each === undefined || isGivenBack || !needsSuccessor(health)) return { ...progress, successor: undefined };
-  const answered = { ...progress, successor: undefined, harms: progress.harms?.map((harm) => ({ ...harm, isAnswered: true })) };
+  const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
   const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(({ state }) => state === 'waiting');
-  if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? answered : progress;
+  if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? after : progress;
   const isDue = each.state !== 'waiting' && !isByPerson(each) && runningTrial(progress) === undefined;
-  return isDue ? beginAgain(answered, [each.name]) : progress;
+  return isDue ? beginAgain(after, [each.name]) : progress;
 }
 
 const isWorker = ({ nodeNamed }: StartContext, name: string): boolean => !isControlPlaneNode(nodeNamed(name)?.node ?? {});
@@ -80,6 +81,9 @@ export function missingCanaries(context: StartContext, progress: RolloutProgress
   const areControlPlane = canaries.length > 0 && !canaries.some((name) => isWorker(context, name));
   return areControlPlane && nodes.some(({ state, node }) => state === 'waiting' && !isControlPlaneNode(node)) ? rules.canary : undefined;
 }
+
+export const isCanaryNext = (seen: ProofFacts): boolean =>
+  seen.context.rules.canary > 0 && (needsSuccessor(seen) || (missingCanaries(seen.context, seen.progress) ?? 0) > 0);
 
 function withCanaries(context: StartContext, progress: RolloutProgress, started: readonly string[]): RolloutProgress {
   if (missingCanaries(context, progress) === undefined) return progress;

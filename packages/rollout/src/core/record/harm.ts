@@ -19,5 +19,8 @@ export const harmShape = object({ node: text, subject: text, seenAt: moment, isA
 
 export const unanswered = (harms: readonly Harm[] = []): readonly Harm[] => harms.filter(({ isAnswered }) => isAnswered !== true);
 
+export const answered = (harms: readonly Harm[] | undefined): readonly Harm[] | undefined =>
+  harms?.map((harm) => ({ ...harm, isAnswered: true }));
+
 /** One such entry stands for more than the record can hold. */
 export const isAboutAll = ({ node, subject }: Harm): boolean => node === undefined && subject === undefined;

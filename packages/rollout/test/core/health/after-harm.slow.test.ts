@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
+import { InPlace } from '../../stories/plain-pools.js';
 import { Caller, url } from '../calls/caller.js';
 import { first, fourth, gpus, notReady, ready, type Rollout, second, third } from './rollouts.js';
 import { allow, app, automatic, becomes, crashing, draining, every, finishes, holdWaiting, land } from './workloads.js';
@@ -65,6 +66,21 @@ describe.each(pools)('%s with %j', (kind, policy) => {
     expect(finishes(land(pool.release(second), app('web', second, crashing)))).toBe(false);
   });
 
+  it('a failure that ends while no controller runs counts as harm', () => {
+    const pool = harmed(kind, policy, (each) => land(each, app('web', first, crashing)), 3);
+    pool.minute += 20;
+    expect(startsAfter(pool, recover, 180)).toBe(1);
+    expect(finishes(pool)).toBe(true);
+  });
+
+  it('hours on a node that is set aside prove nothing', () => {
+    const pool = harmed(kind, policy, crash);
+    recover(pool);
+    expect(startsAfter(pool.run(4), (each) => each.setAside(first, { as: 'accepted' }), 180)).toBe(policy === withCanary ? 1 : 3);
+    expect(finishes(land(pool.release(second), app('web', second, crashing)))).toBe(false);
+    expect(finishes(land(pool, app('web', second)))).toBe(true);
+  });
+
   it('harm erases the time that an application had on that node before', () => {
     const pool = harmed(kind, policy, (each) => goDown(each.run(130)));
     startsAfter(pool, comeBack);
@@ -123,6 +139,15 @@ describe.each(automatic)('%s', (kind) => {
     expect(pool.said()).not.toContain('CANARY_FAILED');
   });
 
+  it('a second canary that leaves before its trial is replaced', () => {
+    const pool = harmed(kind, withCanary, crash);
+    startsAfter(pool, recover);
+    holdWaiting(pool, true).update(second);
+    pool.run(12).setAside(second, { as: 'accepted' });
+    expect(holdWaiting(pool, false).after(0)).toBe(3);
+    expect(finishes(pool)).toBe(true);
+  });
+
   it('a new version needs only its own canary', () => {
     const pool = harmed(kind, withCanary, loseGpus).newVersion();
     holdWaiting(pool, false).update(first, gpus('8'));
@@ -151,4 +176,26 @@ it.each(draining)('%s tries the second canary with an application that runs on t
   expect([pool.stateAfter(10), pool.drained()]).toEqual(['away 4', []]);
   land(pool, app('web', second, crashing)).run(10);
   expect([pool.state(), pool.updated.size]).toEqual(['', 2]);
+});
+
+it('a downgraded host that needs no new revision does not spare its canary the trial', () => {
+  const pool = harmed('InPlacePool', withCanary, crash) as InPlace;
+  recover(pool);
+  pool.run(4).patchPool({ spec: { upToDate: ['edited'] } });
+  holdWaiting(pool.run(1), false).update(second);
+  land(pool, app('web', fourth));
+  expect([pool.stateAfter(10), pool.drained()]).toEqual(['away 4', []]);
+  expect(finishes(land(pool, app('web', second)))).toBe(true);
+});
+
+it('a host whose clock is ahead does not vouch after its harm', () => {
+  const pool = new InPlace({}, 6);
+  pool.pods = [app('web', first)];
+  pool.after(0);
+  pool.minute += 60;
+  holdWaiting(pool, true).succeed(first);
+  pool.minute -= 60;
+  land(pool.run(1), app('web', first, crashing)).run(10);
+  startsAfter(pool, recover, 300);
+  expect(finishes(land(pool.release(second).run(1), app('web', second, crashing)))).toBe(false);
 });
