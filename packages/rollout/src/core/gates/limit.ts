@@ -107,7 +107,7 @@ export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down:
   const cause = `the limit of ${limit} is used up by ${listed([...updating, ...down])}`;
   const failed = holders.filter(({ needsRetry }) => needsRetry);
   if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
-  const help = 'repair the nodes that are down, set them aside, replace them, or raise maxUnavailable';
+  const help = 'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable';
   const isOrdinary = down.length === 0 && holders.every(({ isDown }) => isDown !== true);
   return blocked('NO_FREE_SLOT', cause, isOrdinary ? { shownAs: 'QUEUED' } : { help });
 }

@@ -1,4 +1,5 @@
 // What is known about the version on a node. We know which nodes we have updated, but not what any of them runs now.
+import type { Node } from '@gardener-inplace/api';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
 import { findCondition, isReady, lazy, own } from '../../objects/helpers.js';
@@ -31,8 +32,13 @@ export const isNodeDown = ({ heartbeats }: StartContext, { name, node }: Rollout
 export function wentDownLate(context: StartContext, memory: PoolMemory, each: RolloutNode): boolean {
   const updatedAt = isNodeDown(context, each) ? successTime(each.marks) : undefined;
   if (updatedAt === undefined || isOfLastDay(context, memory, updatedAt)) return false;
-  const downAt = isReady(each.node) ? undefined : timeOf(findCondition(each.node, 'Ready')?.lastTransitionTime);
-  return downAt === undefined || downAt - updatedAt >= day;
+  return wasUpForADay(each.node, updatedAt) ?? true;
+}
+
+/** Whether a node that is not ready had lasted for 24 hours after its update. Undefined if the Node does not show when it went down. */
+export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean | undefined {
+  const downAt = isReady(node) ? undefined : timeOf(findCondition(node, 'Ready')?.lastTransitionTime);
+  return downAt === undefined || updatedAt === undefined ? undefined : downAt - updatedAt >= day;
 }
 
 export const kernelOf = ({ node }: RolloutNode): string | undefined => node.status?.nodeInfo?.kernelVersion;

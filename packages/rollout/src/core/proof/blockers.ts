@@ -32,8 +32,8 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
   const until = timestamp(end);
   const unanswered = context.time < Date.parse(until) ? undefined : firstUnpassed(canaryProbes(context, progress, seen));
   if (unanswered !== undefined) return checkBlocker(unanswered);
-  const harmed = seen.harms?.find(({ node, isAnswered }) => node !== undefined && isAnswered === true)?.node;
-  const afterHarm = harmed === undefined ? '' : ` (${harmed} was unhealthy after its update)`;
+  const harmed = new Set(seen.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])));
+  const afterHarm = harmed.size === 0 ? '' : ` (after trouble on ${listed([...harmed], 3)})`;
   const restart = restartedBy === undefined ? afterHarm : ` (it started again: ${restartedBy})`;
   const isAboutPods = restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
   return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {

@@ -13,8 +13,9 @@ import {
   readMarks,
   revisionOf,
 } from '@gardener-inplace/node-state/internal';
+import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';
-import { hasOpenAttempt } from '../../node/history.js';
+import { hasOpenAttempt, successTime } from '../../node/history.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
@@ -169,7 +170,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
-  const silenced = members.find((node) => unknown(nameOf(node)) && hasRun(node, target) && !setAside.has(nameOf(node)));
+  const isSuspect = (node: Node): boolean => hasRun(node, target) && wasUpForADay(node, successTime(readMarks(node))) !== true;
+  const silenced = members.find((node) => unknown(nameOf(node)) && isSuspect(node) && !setAside.has(nameOf(node)));
   const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
   const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;
   const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;

@@ -79,3 +79,15 @@ it.each(every)('%s misses a control plane node however late it dies', (kind) => 
   const pool = afterRunning(kind, {}, 3 * day).change(first, { metadata: { labels: { 'node-role.kubernetes.io/control-plane': '' } } });
   expect(goDown(pool).run(10).remove(first).run(2).said()).toContain('NODE_LOST');
 });
+
+it.each([
+  ['with its node after three days', 3 * day, goDown, 2],
+  ['with its node on the first day', 600, goDown, 1],
+  ['on a node that stays up', 600, (pool: Rollout) => pool, 1],
+])('an agent falls silent %s, and its report expires', (_, minutes, fault, started) => {
+  const pool = fault(afterRunning('InPlacePool', {}, minutes));
+  pool.policy = { ...pool.policy, maxUnavailable: 2 };
+  pool.silent.add(first);
+  pool.after(2 * day);
+  expect(holdWaiting(pool, false).after(0)).toBe(started);
+});

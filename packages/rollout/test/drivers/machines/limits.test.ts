@@ -92,7 +92,7 @@ describe('budgets', () => {
       ...Array.from({ length: 3 }, () => 'NO_FREE_SLOT'),
     ]);
     expect(report.nodes[0]?.detail).toBe(
-      'the limit of 1 is used up by node-07 (not ready); repair the nodes that are down, set them aside, replace them, or raise maxUnavailable',
+      'the limit of 1 is used up by node-07 (not ready); repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable',
     );
     const { deployments } = poolBeforeUpdate({ nodes: 10, maxUnavailable: 2 });
     expect(explain({ ...pool.world.snapshot(), deployments }, {}, pool.now()).selection).toBeUndefined();
