@@ -17,7 +17,11 @@ export const floors = [
   { title: 'floor 3: command line', packages: { cli: [...belowFloorTwo, 'controller', 'node-agent', 'admission'] } },
   {
     title: 'floor 2: cluster, node, webhook',
-    packages: { admission: belowFloorTwo, controller: belowFloorTwo, 'node-agent': belowFloorTwo },
+    packages: { admission: belowFloorTwo, controller: belowFloorTwo, 'node-agent': [...belowFloorTwo, 'node-update'] },
+  },
+  {
+    title: 'floor 1c: changes a machine, through ports',
+    packages: { 'node-update': ['kube-runtime', 'rollout', 'worker-pool', 'node-state', 'api'] },
   },
   { title: 'floor 1b: talks to an API server', packages: { 'kube-runtime': [] } },
   {
@@ -39,6 +43,12 @@ export const floors = [
 
 /** What the tests of any package may import too: the stand-ins, and the objects that they speak of. */
 const inAnyTest = ['api', 'test-cluster', 'simulation'];
+
+/** What tests import by its path. The agent's take the builders of its library, whose tests feed raw data through two real readers. */
+const sharedWithTests = {
+  'node-agent': ['^packages/node-update/test/'],
+  'node-update': ['^packages/node-agent/src/adapters/(?:pool-list|unit-properties)\\.ts$'],
+};
 
 /** The parts of a folder, lowest first. A part imports only those before it. */
 const layers = {
@@ -81,7 +91,7 @@ const floorRules = mayImport.flatMap(([name, allowed]) => [
     'floors-in-tests',
     `A test imports only what its package may, and ${inAnyTest.join(', ')}.`,
     { path: `^packages/${name}/test/` },
-    { path: workspace, pathNot: packagesNamed([name, ...allowed, ...inAnyTest]) },
+    { path: workspace, pathNot: [packagesNamed([name, ...allowed, ...inAnyTest]), ...(sharedWithTests[name] ?? [])] },
   ),
 ]);
 
@@ -95,6 +105,12 @@ const layerRules = Object.entries(layers).flatMap(([folder, parts]) =>
     ),
   ),
 );
+
+const byName = (from, exceptions) =>
+  rule('by-name', 'Import another package by its name, not by a path.', from, {
+    dependencyTypes: ['local'],
+    pathNot: ['^$1/', ...exceptions],
+  });
 
 export default {
   forbidden: [
@@ -114,11 +130,13 @@ export default {
       { dependencyTypes: ['core'] },
     ),
     rule(
-      'by-name',
-      'Import another package by its name, not by a path.',
-      { path: `${workspace}.*\\b(?:src|test)/` },
-      { dependencyTypes: ['local'], pathNot: '^$1/' },
+      'only-ports',
+      'node-update opens no file, process or socket. Add a port, and its adapter to node-agent.',
+      { path: '^packages/node-update/src/' },
+      { dependencyTypes: ['core'], pathNot: '^(?:node:)?(?:crypto|events|path|util)$' },
     ),
+    byName({ path: `${workspace}.*\\b(?:src|test)/`, pathNot: `${packagesNamed(Object.keys(sharedWithTests))}test/` }, []),
+    ...Object.entries(sharedWithTests).map(([name, shared]) => byName({ path: `^(packages/${name})/test/` }, shared)),
     rule('by-name', 'A script imports no package or example by its path.', { path: '^scripts/' }, { path: '^(?:packages|examples)/' }),
     rule('unresolved', 'Correct the import, or add the package to package.json.', {}, { couldNotResolve: true, pathNot: '/dist/' }),
     rule(

@@ -367,11 +367,11 @@ importers:
         specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
-        specifier: workspace:*
-        version: link:../node-state
-      '@gardener-inplace/rollout':
         specifier: workspace:^
-        version: link:../rollout
+        version: link:../node-state
+      '@gardener-inplace/node-update':
+        specifier: workspace:*
+        version: link:../node-update
       '@gardener-inplace/worker-pool':
         specifier: workspace:^
         version: link:../worker-pool
@@ -381,9 +381,6 @@ importers:
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2
-      smol-toml:
-        specifier: ^1.9.1
-        version: 1.9.1
     devDependencies:
       '@gardener-inplace/test-cluster':
         specifier: workspace:^
@@ -397,6 +394,37 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
+
+  packages/node-update:
+    dependencies:
+      '@gardener-inplace/api':
+        specifier: workspace:^
+        version: link:../api
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../kube-runtime
+      '@gardener-inplace/node-state':
+        specifier: workspace:*
+        version: link:../node-state
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../rollout
+      '@gardener-inplace/worker-pool':
+        specifier: workspace:^
+        version: link:../worker-pool
+      smol-toml:
+        specifier: ^1.9.1
+        version: 1.9.1
+    devDependencies:
+      '@peculiar/x509':
+        specifier: ^2.2.0
+        version: 2.2.0
+      reflect-metadata:
+        specifier: ^0.2.2
+        version: 0.2.2
+      yaml:
+        specifier: ^2.9.1
+        version: 2.9.1
 
   packages/rollout:
     dependencies:

@@ -82,7 +82,7 @@ const record = async (name, { spec, files = {}, meanwhile, isOver, isForAgent = 
     await world.stop();
   }
   storeSeries('controller', `pool-${name}`, forController);
-  if (isForAgent) storeSeries('node-agent', `pool-${name}`, forAgent);
+  if (isForAgent) storeSeries('node-update', `pool-${name}`, forAgent);
 };
 
 for (const [name, course] of Object.entries(courses)) {

@@ -28,7 +28,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/controller/test/planner-facts.slow.test.ts': 'what the planners are given, and how often they are asked',
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
   'packages/kube-runtime/test/client/watch.slow.test.ts': 'the keep-alive of a socket, which can not be read',
-  'packages/node-agent/test/pools/reports.test.ts': 'the random part of a pause',
+  'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
   'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
 };
 

@@ -1,6 +1,6 @@
 import { accessManifests, type ConfigProblem, configTypes, defineConfig, type Manifest } from '@gardener-inplace/kube-runtime';
 import { agentAccess, agentLeaseAccess, agentSecretAccessTo } from './access.js';
-import { leasePrefix } from './duties/heartbeat.js';
+import { leasePrefix } from './adapters/health-reports.js';
 import { type InstallerOptions, installerManifests, installerProblems, installerSchema } from './installer-manifests.js';
 
 /** Options of `agentManifests`. Name at least one pool or Secret, or give only `inPlacePools`. */

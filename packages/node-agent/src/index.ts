@@ -8,28 +8,74 @@
  * @packageDocumentation
  */
 
-export { runNodeAgent, type NodeAgentEnd, type NodeAgentOptions } from './run-node-agent.js';
-export { defaultTimeouts, type Settings, type Timeouts } from './settings.js';
+export {
+  type CertificateRequester,
+  type CertificateSubject,
+  classifyCommand,
+  type ClientCertificate,
+  type Clock,
+  type CommandRequest,
+  type CommandResult,
+  type CommandRunner,
+  type CommandTrace,
+  type CommandVerdict,
+  type ContainerdProgram,
+  createMemoryNode,
+  createTokenSync,
+  decideNext,
+  decideOsUpdate,
+  defaultTimeouts,
+  type Facts,
+  type Failure,
+  type FailureCode,
+  type FileSystem,
+  type HostInfo,
+  type ImageExtractor,
+  type ImageFile,
+  type Journal,
+  type KubeconfigAccess,
+  type KubeletProbe,
+  type MemoryFile,
+  type MemoryNode,
+  type MemoryNodeOptions,
+  type Next,
+  type NodeAgentEnd,
+  type NodeAgentOptions,
+  type NodeApi,
+  type OsUpdateDecision,
+  type OsUpdateFacts,
+  type OsUpdateRecord,
+  paths,
+  type Plan,
+  planChange,
+  type PlanFacts,
+  type PlanProblem,
+  type PodReference,
+  podsToRestart,
+  type Ports,
+  type ProblemReporter,
+  type RegistryProbe,
+  type Run,
+  runNodeAgent,
+  type ServiceManager,
+  type Settings,
+  type Timeouts,
+  type TokenFile,
+  type TokenSync,
+  type TouchedUnit,
+  type UnitCommand,
+  type UnitProcess,
+  type UnitState,
+  type WaitReason,
+} from '@gardener-inplace/node-update';
 export { agentAccess, agentLeaseAccess, agentSecretAccess, agentSecretAccessTo } from './access.js';
-export type * from './ports.js';
-export { decideNext, type Facts, type Next, type WaitReason } from './decide/next.js';
-export { decideOsUpdate, type OsUpdateDecision, type OsUpdateFacts } from './decide/os-update.js';
-export { classifyCommand, type CommandVerdict } from './decide/command-output.js';
-export { planChange, type PlanFacts } from './plan/plan-change.js';
-export type { Plan, PlanProblem, TouchedUnit, UnitCommand } from './plan/plan.js';
 export type { Order } from '@gardener-inplace/node-state/agent';
-export type { Failure, FailureCode, Journal, OsUpdateRecord, Run } from './journal/journal.js';
-export { podsToRestart } from './steps/restart-pods.js';
-export { paths } from './paths.js';
-export { createMemoryNode, type MemoryNode, type MemoryNodeOptions } from './memory/memory-node.js';
-export type { MemoryFile } from './memory/memory-files.js';
 export { createRootedFiles } from './adapters/rooted-files.js';
 export { createSystemctl, type SystemctlOptions } from './adapters/systemctl.js';
 export { createCommandRunner, type CommandRunnerOptions } from './adapters/command-runner.js';
 export { createHostInfo, type HostInfoOptions } from './adapters/host-info.js';
 export { createKubeletProbe } from './adapters/kubelet-probe.js';
 export { createNodeApi, type NodeApiOptions } from './adapters/kube-node-api.js';
-export { createTokenSync, type TokenFile } from './adapters/secret-tokens.js';
 export { createContainerdImages, type ContainerdImagesOptions } from './adapters/containerd-images.js';
 export { createCertificateRequester } from './adapters/certificate-requests.js';
 export { createKubeconfigAccess, type KubeconfigAccessOptions } from './adapters/kubeconfig-access.js';

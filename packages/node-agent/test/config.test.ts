@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { settingsOf } from '../src/config/settings-of.js';
 import { readAgentConfig } from '../src/index.js';
 
 const good = { nodeName: 'node-1', server: 'http://127.0.0.1:1' };
@@ -65,4 +66,24 @@ describe('the config file', () => {
 
 it('apiServer may be a host and port, as in a kubeconfig', () => {
   expect(readAgentConfig({ kubeconfig: '/kubeconfig', apiServer: 'api.example:443' })).toMatchObject({ ok: true });
+});
+
+it.each([
+  ['IMAGE_VERSION', 'IMAGE_VERSION'],
+  ['IMAGE VERSION', false],
+])('osVersionField: %s', (osVersionField, setting) => {
+  const reading = readAgentConfig({ kubeconfig: '/kubeconfig', osVersionField });
+  expect(reading.ok && settingsOf(reading.config).osVersionField).toBe(setting);
+});
+
+describe('a config with inPlacePools', () => {
+  it.each<[object, string[]]>([
+    [{ nodeName: 'a', commandPrefix: ['nice'], timeouts: { reboot: '5m', poll: '1s' } }, []],
+    [{ secretName: 'a', health: { heartbeat: false }, timeouts: { osCommand: '1m' } }, ['health', 'secretName', 'timeouts.osCommand']],
+    [{ kubeletHealthURL: 'http://127.0.0.1:10249/healthz', timeouts: { kubeletHealth: '1m' } }, []],
+    [{ inPlacePools: false, secretName: 'a' }, []],
+  ])('and %j is refused at %j', (keys, paths) => {
+    const reading = readAgentConfig({ inPlacePools: true, kubeconfig: '/kubeconfig', ...keys });
+    expect(reading.ok ? [] : reading.problems.map(({ path }) => path).sort()).toEqual(paths);
+  });
 });

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import { createAgentFiles } from '../src/adapters/rooted-files.js';
-import { annotationsOf, checksumOf, config, type ConfigParts, textFile } from './fixture.js';
-import { apply, newNode, settle, withContainerd, withPorts } from './shoot/shoot-node.js';
+import { annotationsOf, checksumOf, config, type ConfigParts, textFile } from '../../node-update/test/fixture.js';
+import { apply, newNode, settle, withContainerd, withPorts } from '../../node-update/test/shoot/shoot-node.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'inplace-moved-'));
 afterAll(() => rmSync(scratch, { recursive: true }));

@@ -55,12 +55,26 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     ['packages/node-state/src/public', "import '../protocol/orders.js';", 'layers'],
   ],
   'a pure package imports no built-in of Node': [
-    ...packageNames.map((name): Fault => [`packages/${name}/src`, "import 'node:fs';", ...(pure.includes(name) ? ['pure'] : [])]),
+    ...packageNames.map((name): Fault => [`packages/${name}/src`, "import 'node:path';", ...(pure.includes(name) ? ['pure'] : [])]),
     [rollout, "import 'fs';", 'pure'],
     [rollout, "await import('node:fs');", 'pure'],
     [rollout, "export type Stats = import('node:fs').Stats;", 'pure'],
     [`${rollout}/impure.generated.ts`, "import 'node:fs';", 'pure'],
     ['packages/api/test', "import 'node:fs';"],
+  ],
+  'node-update reaches the machine only through ports': [
+    ...['fs/promises', 'child_process', 'net', 'os'].map((name): Fault => [
+      'packages/node-update/src',
+      `import 'node:${name}';`,
+      'only-ports',
+    ]),
+    ['packages/node-update/src', ours('node-agent'), 'floors'],
+    ['packages/node-update/test/fixture.ts', "import 'node:fs';"],
+    ['packages/node-agent/src/adapters/pool-list.ts', `import 'node:fs'; ${ours('node-update')}`],
+    ['packages/node-update/test', "import '../../node-agent/src/adapters/pool-list.js';"],
+    ['packages/node-agent/test', "import '../../node-update/test/fixture.js';"],
+    ['packages/node-agent/src', "import '../../node-update/test/fixture.js';", 'by-name'],
+    ['packages/node-agent/test', "import '../../node-update/src/index.js';", 'by-name'],
   ],
   'files form no cycle': [
     [`${tool}/self.ts`, "import './self.js';", 'no-cycle'],

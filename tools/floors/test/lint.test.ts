@@ -56,6 +56,11 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     'void process;',
     ...(impureNames.includes(name) ? [] : [global]),
   ]),
+  'node-update reaches the cluster only through ports': [
+    ['packages/node-update/src', "export { createKubeClient } from '@gardener-inplace/kube-runtime';", 'no-restricted-imports'],
+    ['packages/node-update/src', "export { isKubeError } from '@gardener-inplace/kube-runtime';"],
+    ['packages/node-update/src', "void fetch('');", global],
+  ],
   'the core knows no Machine': [
     ['packages/rollout/src/core', "export type { Machine } from '@gardener-inplace/api';", 'no-restricted-imports'],
     ['packages/rollout/src/drivers', "export type { Machine } from '@gardener-inplace/api';"],

@@ -23,7 +23,7 @@
   intro: |
     The node agent reports what keeps it from working in the Node's annotation `inplace.gardener.cloud/agent-problems`, and `kubectl
     inplace explain NODE` shows it. A problem disappears when its cause is gone.
-  union: node-agent/src/problems/problem.ts
+  union: node-update/src/problems/problem.ts
   codes:
     REPORT_UNREADABLE:
       meaning: The annotation itself is malformed.

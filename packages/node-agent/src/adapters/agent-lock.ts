@@ -1,6 +1,6 @@
 import { link, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { paths } from '../paths.js';
+import { paths } from '@gardener-inplace/node-update';
 import { belowRoot } from './below-root.js';
 import { makeDirectory, temporarySuffix, unlessCode } from './rooted-files.js';
 

@@ -1,7 +1,7 @@
 import { resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { monotonic } from '../monotonic.js';
-import type { CertificateRequester, CertificateSubject, Clock } from '../ports.js';
+import type { CertificateRequester, CertificateSubject, Clock } from '@gardener-inplace/node-update';
+import { monotonic } from '@gardener-inplace/node-update/internal';
 
 interface SigningRequest extends KubeObject {
   readonly spec?: object;

@@ -1,9 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdir, open, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { paths } from '../paths.js';
-import type { CommandResult, CommandRunner } from '../ports.js';
-import { longestTimer } from '../settings.js';
+import { type CommandResult, type CommandRunner, paths } from '@gardener-inplace/node-update';
+import { longestTimer } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
 import { createRelay, cutBack, endOfOutput } from './command-output.js';
 import { processesOf, stopProcesses } from './command-processes.js';

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
 import { isRecord } from '@gardener-inplace/api';
 import { parseJson } from '@gardener-inplace/api/helpers';
-import type { CommandTrace } from '../ports.js';
+import type { CommandTrace } from '@gardener-inplace/node-update';
 import { replaceFile } from './rooted-files.js';
 
 /** The file with a command's output grows to this size, and is then cut back to its end. */

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdir, rm } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { paths } from '../paths.js';
-import type { ImageExtractor, ImageFile } from '../ports.js';
+import { type ImageExtractor, type ImageFile, paths } from '@gardener-inplace/node-update';
 import { belowRoot } from './below-root.js';
 import { execute } from './execute.js';
 import { copyInto, directoriesAbove, makeDirectory, replaceFile, syncDirectory, unlessCode } from './rooted-files.js';

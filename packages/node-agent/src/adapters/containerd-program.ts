@@ -1,5 +1,5 @@
-import type { ContainerdProgram, KubeletProbe } from '../ports.js';
-import { messageOf } from '../problems/problem.js';
+import type { ContainerdProgram, KubeletProbe } from '@gardener-inplace/node-update';
+import { messageOf } from '@gardener-inplace/node-update/internal';
 import { execute } from './execute.js';
 
 const run = (program: readonly string[], args: readonly string[], root: string, signal: AbortSignal): Promise<string> =>

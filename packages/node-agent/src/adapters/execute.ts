@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { errorDetail } from '../problems/error-detail.js';
+import { errorDetail } from '@gardener-inplace/node-update/internal';
 
 export interface Execution {
   readonly deadlineMilliseconds: number;

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import type { FileSystem, HostInfo } from '../ports.js';
+import type { FileSystem, HostInfo } from '@gardener-inplace/node-update';
 
 /** Where `createHostInfo` looks. The defaults suit a real node. */
 export interface HostInfoOptions {

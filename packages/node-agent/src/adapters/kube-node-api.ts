@@ -1,7 +1,7 @@
 import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, listAll, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
-import type { Clock, NodeApi, ProblemReporter } from '../ports.js';
-import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
+import type { Clock, NodeApi, ProblemReporter } from '@gardener-inplace/node-update';
+import { isForbidden, messageOf, ProblemError } from '@gardener-inplace/node-update/internal';
 import { keepWatching, type ObjectWatch } from './object-watch.js';
 
 /** How `createNodeApi` finds its Node and Secrets, and where it reports failing watches. */

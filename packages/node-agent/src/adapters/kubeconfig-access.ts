@@ -1,5 +1,5 @@
 import { type ClosableKubeClient, createKubeClient, isKubeError, type KubeClientOptions } from '@gardener-inplace/kube-runtime';
-import type { Clock, KubeconfigAccess } from '../ports.js';
+import type { Clock, KubeconfigAccess } from '@gardener-inplace/node-update';
 import { createCertificateRequester } from './certificate-requests.js';
 import { createNodeApi } from './kube-node-api.js';
 import { kubeconfigBelowRoot } from './rooted-kubeconfig.js';

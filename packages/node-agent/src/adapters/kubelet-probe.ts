@@ -1,5 +1,5 @@
 import { get } from 'node:http';
-import type { KubeletProbe } from '../ports.js';
+import type { KubeletProbe } from '@gardener-inplace/node-update';
 
 const requestMilliseconds = 10_000;
 

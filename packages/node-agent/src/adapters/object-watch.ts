@@ -1,8 +1,6 @@
 import { createBackoff, isKubeError, type KubeObject, type WatchEvent, type WatchOptions } from '@gardener-inplace/kube-runtime';
-import { linkedSignal } from '../linked-signal.js';
-import { monotonic } from '../monotonic.js';
-import type { Clock } from '../ports.js';
-import { isApiUnavailable } from '../problems/problem.js';
+import type { Clock } from '@gardener-inplace/node-update';
+import { isApiUnavailable, linkedSignal, monotonic } from '@gardener-inplace/node-update/internal';
 
 export interface ObjectWatch<T> {
   readonly open: (options: WatchOptions) => AsyncIterable<WatchEvent<T>>;

@@ -1,7 +1,7 @@
 import { type InPlacePool, isRecord, resources } from '@gardener-inplace/api';
 import { check } from '@gardener-inplace/api/check';
 import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace/kube-runtime';
-import type { PoolList, PoolPorts } from '../pools/observe.js';
+import type { PoolList, PoolPorts } from '@gardener-inplace/node-update/internal';
 
 /**
  * Lists the InPlacePools. A list from the server's cache is never older than the one before, even if another server answers.

@@ -1,8 +1,8 @@
 import { get as getPlain } from 'node:http';
 import { get as getSecure } from 'node:https';
 import { createHttpAgent } from '@gardener-inplace/kube-runtime';
-import type { FileSystem, RegistryProbe } from '../ports.js';
-import { messageOf } from '../problems/problem.js';
+import type { FileSystem, RegistryProbe } from '@gardener-inplace/node-update';
+import { messageOf } from '@gardener-inplace/node-update/internal';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,7 @@
 import { constants } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, readFile, rename, rm, rmdir, stat, statfs, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { FileSystem } from '../ports.js';
+import type { FileSystem } from '@gardener-inplace/node-update';
 import { belowRoot } from './below-root.js';
 
 /** The node's files, all below one directory, wherever symbolic links point. Every change is on disk when its call resolves. */

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Clock } from '../ports.js';
-import { longestTimer } from '../settings.js';
+import type { Clock } from '@gardener-inplace/node-update';
+import { longestTimer } from '@gardener-inplace/node-update/internal';
 
 /** The system clock. A sleep is capped at the longest timer delay, so check the time again when waiting for a deadline. */
 export const systemClock: Clock = {

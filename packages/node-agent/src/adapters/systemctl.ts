@@ -1,8 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isBusy } from '../decide/unit-job.js';
-import { linkedSignal } from '../linked-signal.js';
-import type { ServiceManager, UnitState } from '../ports.js';
-import { messageOf, UnitBusy, unitProblem } from '../problems/problem.js';
+import type { ServiceManager, UnitState } from '@gardener-inplace/node-update';
+import { isBusy, linkedSignal, messageOf, UnitBusy, unitProblem } from '@gardener-inplace/node-update/internal';
 import { execute } from './execute.js';
 import { stateProperties, unitProcessFrom, unitStatesFrom } from './unit-properties.js';
 

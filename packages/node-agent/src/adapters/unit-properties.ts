@@ -1,4 +1,4 @@
-import type { UnitProcess, UnitState } from '../ports.js';
+import type { UnitProcess, UnitState } from '@gardener-inplace/node-update';
 
 /** Milliseconds in the units that systemd prints; a month and a year are its averages. */
 const unitMilliseconds: Readonly<Record<string, number>> = {

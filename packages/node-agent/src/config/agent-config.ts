@@ -1,7 +1,6 @@
 import { isRecord } from '@gardener-inplace/api';
 import type { ConfigProblem } from '@gardener-inplace/kube-runtime';
-import type { TokenFile } from '../adapters/secret-tokens.js';
-import type { Timeouts } from '../settings.js';
+import type { Timeouts, TokenFile } from '@gardener-inplace/node-update';
 
 /** The config file of `gardener-inplace-node-agent`. */
 export interface AgentConfig {

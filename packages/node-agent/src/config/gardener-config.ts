@@ -1,21 +1,17 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { durationMilliseconds } from '@gardener-inplace/api';
 import { type ConfigSchema, configTypes, defineConfig } from '@gardener-inplace/kube-runtime';
+import type { TokenFile } from '@gardener-inplace/node-update';
+import { type GardenerTokens, parseText, ProblemError } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from '../adapters/below-root.js';
-import type { TokenFile } from '../adapters/secret-tokens.js';
-import { parseText } from '../plan/read-config.js';
-import { ProblemError } from '../problems/problem.js';
 
 /** What this agent takes from the NodeAgentConfiguration that gardenlet puts on every node. */
-export interface GardenerConfig {
+export interface GardenerConfig extends GardenerTokens {
   readonly apiServer?: string | undefined;
   readonly clusterCA?: string | undefined;
   /** Older Gardener versions put the CAs here instead of into a file. */
   readonly caBundle?: Uint8Array | undefined;
   readonly secretName?: string | undefined;
-  readonly tokens?: readonly TokenFile[] | undefined;
-  /** Milliseconds. */
-  readonly tokenPeriod?: number | undefined;
 }
 
 interface GardenerConfigFile {

@@ -1,6 +1,6 @@
 // Where distributions keep the kubelet's kubeconfig, which an agent for InPlacePools uses.
+import { exists } from '@gardener-inplace/node-update/internal';
 import { createRootedFiles } from '../adapters/rooted-files.js';
-import { exists } from '../journal/files.js';
 import type { AgentConfig } from './agent-config.js';
 
 /** The default of the manifests and the chart. */

@@ -1,6 +1,15 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { type ClosableKubeClient, createKubeClient, type KubeClientOptions, type Logger } from '@gardener-inplace/kube-runtime';
+import type { ImageExtractor } from '@gardener-inplace/node-update';
+import {
+  createTokenKeeper,
+  errorDetail,
+  ProblemError,
+  type ProblemList,
+  type SharedPorts,
+  shareServices,
+} from '@gardener-inplace/node-update/internal';
 import { belowRoot } from '../adapters/below-root.js';
 import { createCertificateRequester } from '../adapters/certificate-requests.js';
 import { createCommandRunner } from '../adapters/command-runner.js';
@@ -11,22 +20,14 @@ import { createNodeApi } from '../adapters/kube-node-api.js';
 import { createKubeletProbe } from '../adapters/kubelet-probe.js';
 import { createKubeconfigAccess, openKubeconfig } from '../adapters/kubeconfig-access.js';
 import { createRegistryProbe } from '../adapters/registry-probe.js';
-import { createAgentFiles } from '../adapters/rooted-files.js';
+import { createAgentFiles, createRootedFiles } from '../adapters/rooted-files.js';
 import { kubeconfigBelowRoot } from '../adapters/rooted-kubeconfig.js';
 import { systemClock } from '../adapters/system-clock.js';
 import { createSystemctl } from '../adapters/systemctl.js';
-import { type SharedServices, shareServices } from '../duties/supervision.js';
-import { createTokenKeeper, type TokenKeeper } from '../duties/tokens.js';
-import type { ImageExtractor, Ports } from '../ports.js';
-import type { ProblemList } from '../problems/problem-list.js';
-import { ProblemError } from '../problems/problem.js';
-import { errorDetail } from '../problems/error-detail.js';
 import type { AgentConfig } from './agent-config.js';
 import { gardenerAuthorities, readGardenerConfig } from './gardener-config.js';
 
-export interface ProgramPorts extends Ports {
-  readonly services: SharedServices;
-  readonly tokens: TokenKeeper;
+export interface ProgramPorts extends SharedPorts {
   readonly problems: ProblemList;
 }
 
@@ -62,6 +63,15 @@ export function portsFromConfig(
     access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
   };
 }
+
+/** What a new machine needs to get its first kubeconfig. */
+export const portsWithoutClient = ({ root, nodeName }: AgentConfig, logger: Logger) => ({
+  files: createRootedFiles(root),
+  access: createKubeconfigAccess({ root, nodeName, clock: systemClock }),
+  authorities: gardenerAuthorities(root),
+  clock: systemClock,
+  logger,
+});
 
 /** A kubelet may read its Node only by name. */
 export const isFoundByLabel = ({ findByHostName, inPlacePools }: AgentConfig): boolean => findByHostName === true && inPlacePools !== true;

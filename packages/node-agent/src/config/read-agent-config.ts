@@ -2,9 +2,10 @@ import { hostname } from 'node:os';
 import { isRecord } from '@gardener-inplace/api';
 import { durationText, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConfigProblem, type ConfigSchema, configTypes, defineConfig, readConfigFile } from '@gardener-inplace/kube-runtime';
+import { defaultTimeouts, type Timeouts } from '@gardener-inplace/node-update';
+import { defaultSettings, longestTimer } from '@gardener-inplace/node-update/internal';
 import { createHostInfo } from '../adapters/host-info.js';
 import { createRootedFiles } from '../adapters/rooted-files.js';
-import { defaultSettings, defaultTimeouts, longestTimer, type Timeouts } from '../settings.js';
 import { type AgentConfig, poolModeProblems } from './agent-config.js';
 
 /** The result of `readAgentConfig`: the configuration, or what is wrong with it. */

@@ -1,20 +1,23 @@
 import { dirname } from 'node:path';
 import { type ClosableKubeClient, ConfigError, isKubeError, type ProgramContext, StartError } from '@gardener-inplace/kube-runtime';
+import { defaultTimeouts, paths, runNodeAgent } from '@gardener-inplace/node-update';
+import {
+  createNotifier,
+  createProblemList,
+  defaultSettings,
+  diskProblem,
+  linkedSignal,
+  messageOf,
+  ProblemError,
+  writeFirstKubeconfig,
+} from '@gardener-inplace/node-update/internal';
 import { acquireAgentLock } from '../adapters/agent-lock.js';
 import { removeImageMounts } from '../adapters/containerd-images.js';
 import { systemClock } from '../adapters/system-clock.js';
-import { createNotifier } from '../agent/notifier.js';
-import { linkedSignal } from '../linked-signal.js';
-import { paths } from '../paths.js';
-import { createProblemList } from '../problems/problem-list.js';
-import { diskProblem, messageOf, ProblemError } from '../problems/problem.js';
-import { runNodeAgent } from '../run-node-agent.js';
-import { defaultTimeouts } from '../settings.js';
 import type { AgentConfig } from './agent-config.js';
-import { writeFirstKubeconfig } from './first-kubeconfig.js';
 import { readGardenerConfig } from './gardener-config.js';
 import { awaitClient, obeyPools } from './pool-mode.js';
-import { openClient, portsFromConfig } from './ports-from-config.js';
+import { openClient, portsFromConfig, portsWithoutClient } from './ports-from-config.js';
 import { settingsOf } from './settings-of.js';
 import { type RunningProgram, startDuties, startReporting } from './start-duties.js';
 
@@ -63,7 +66,13 @@ async function bootstrap({ config: own, log, signal }: ProgramContext<AgentConfi
     log.error({ detail: messageOf(error) }, "cannot read Gardener's config file");
   });
   const config = { ...own, secretName: own.secretName ?? gardeners?.secretName, clusterCA: own.clusterCA ?? gardeners?.clusterCA };
-  await writeFirstKubeconfig({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }, log, signal);
+  if (config.kubeconfig === undefined) return config;
+  const settings = {
+    ...defaultSettings,
+    ...settingsOf({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }),
+    timeouts: { ...defaultTimeouts, ...config.timeouts },
+  };
+  await writeFirstKubeconfig({ ports: portsWithoutClient(config, log), settings, signal });
   return config;
 }
 

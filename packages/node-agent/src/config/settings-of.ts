@@ -1,4 +1,4 @@
-import type { Settings } from '../settings.js';
+import type { Settings } from '@gardener-inplace/node-update';
 import type { AgentConfig } from './agent-config.js';
 
 /** What the config file says of the agent's settings; what it leaves out has its default. */

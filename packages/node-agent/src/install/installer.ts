@@ -1,8 +1,7 @@
 import { basename } from 'node:path';
 import { StartError } from '@gardener-inplace/kube-runtime';
-import type { Journal } from '../journal/journal.js';
-import { paths } from '../paths.js';
-import { defaultSettings } from '../settings.js';
+import { type Journal, paths } from '@gardener-inplace/node-update';
+import { defaultSettings } from '@gardener-inplace/node-update/internal';
 import { beside, type Disk } from './disk.js';
 import { isOurUnit, layout, ownScope, unitContent, unitName } from './layout.js';
 import { isEntryOurs, originalConfigs, prepareOriginal, saveOriginal } from './original.js';

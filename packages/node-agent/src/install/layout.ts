@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { paths } from '../paths.js';
+import { paths } from '@gardener-inplace/node-update';
 
 /** The name of gardener-node-agent's unit, because that is the one that an operating system restores after resetting /etc. */
 export const unitName = 'gardener-node-agent.service';

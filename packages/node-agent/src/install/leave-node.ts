@@ -1,12 +1,12 @@
 import { marks } from '@gardener-inplace/api';
 import { poolView } from '@gardener-inplace/node-state/agent';
+import { messageOf } from '@gardener-inplace/node-update/internal';
 import { createNodeApi } from '../adapters/kube-node-api.js';
 import { program } from '../adapters/kubeconfig-access.js';
 import { systemClock } from '../adapters/system-clock.js';
 import type { AgentConfig } from '../config/agent-config.js';
 import { withKubeconfig } from '../config/kubelet-kubeconfig.js';
 import { isFoundByLabel, openClient } from '../config/ports-from-config.js';
-import { messageOf } from '../problems/problem.js';
 
 const notes = [marks.agentProblems, marks.heldBack, marks.staging, marks.stagingRequest, marks.hostReport];
 

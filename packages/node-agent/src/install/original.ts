@@ -1,10 +1,9 @@
 import { basename } from 'node:path';
 import type { Unit } from '@gardener-inplace/api';
 import { defineConfig, StartError } from '@gardener-inplace/kube-runtime';
+import { paths } from '@gardener-inplace/node-update';
+import { messageOf, readConfig } from '@gardener-inplace/node-update/internal';
 import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
-import { paths } from '../paths.js';
-import { readConfig } from '../plan/read-config.js';
-import { messageOf } from '../problems/problem.js';
 import type { Disk } from './disk.js';
 import { isOurUnit, layout, unitName } from './layout.js';
 import type { Target } from './switch-over.js';

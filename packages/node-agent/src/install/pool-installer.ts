@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { StartError } from '@gardener-inplace/kube-runtime';
-import { paths } from '../paths.js';
-import { parsePoolJournal, type PoolJournal } from '../pools/journal.js';
+import { paths } from '@gardener-inplace/node-update';
+import { parsePoolJournal, type PoolJournal } from '@gardener-inplace/node-update/internal';
 import type { Disk } from './disk.js';
 import { isInCharge, type Release, stage, stateOfUnit, switchFiles } from './installer.js';
 import { layout, poolService, unitContent } from './layout.js';

@@ -1,7 +1,6 @@
 import { StartError } from '@gardener-inplace/kube-runtime';
-import { isBusy } from '../decide/unit-job.js';
-import type { ImageExtractor, ServiceManager, UnitState } from '../ports.js';
-import { messageOf, UnitBusy } from '../problems/problem.js';
+import type { ImageExtractor, ServiceManager, UnitState } from '@gardener-inplace/node-update';
+import { isBusy, messageOf, UnitBusy } from '@gardener-inplace/node-update/internal';
 import { beside, type Disk } from './disk.js';
 import { gardenerService, type Service } from './layout.js';
 

@@ -13,8 +13,7 @@ import {
   createNodeApi,
   systemClock,
 } from '../../src/index.js';
-import { heartbeat } from '../../src/duties/heartbeat.js';
-import { unitCheck } from '../../src/duties/unit-check.js';
+import { conditionWriter, heartbeat } from '../../src/adapters/health-reports.js';
 
 it('§12.5 the rules say exactly what an agent can ask the server for', async () => {
   const cluster = await startTestCluster();
@@ -44,9 +43,9 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   await createCertificateRequester(client, systemClock).request(subject, stop.signal);
   await createNodeApi(client, { nodeName: 'host', findByHostName: true, clock: systemClock }).getNode();
   const { ports } = createMemoryNode();
-  const context = { ports: { ...ports, api, services: { ...ports.services, states: async () => [] } }, signal: stop.signal };
+  const context = { ports: { ...ports, api }, signal: stop.signal };
   await heartbeat(client, context)();
-  await unitCheck(client, { isUpdating: async () => false, expectedUnits: async () => new Map() }, [], context)();
+  await conditionWriter(client, stop.signal)('node-1', { type: 'SystemdUnitsReady', status: 'True' });
   stop.abort();
 
   const rightsOf = (rules: readonly AccessRule[], where = ''): readonly string[] =>

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { expect, it } from '@jest/globals';
+import { diskProblem } from '@gardener-inplace/node-update/internal';
 import { checkDisk, noRoomError } from '../../src/adapters/disk-check.js';
-import { diskProblem } from '../../src/problems/problem.js';
 
 it.each([
   ['has room', { blocks: 9, bavail: 1, files: 9, ffree: 1 }, undefined],

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
+import { errorDetail } from '@gardener-inplace/node-update/internal';
 import { execute } from '../../src/adapters/execute.js';
-import { errorDetail } from '../../src/problems/error-detail.js';
 
 it.each(['log', 'error'])('a signed URL that is longer than the quoted output (console.%s) stays secret', async (stream) => {
   const environment = { TEXT: `Get "https://images.example/blob?token=${'x'.repeat(3000)}&signature=SECRET": timeout` };

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { kubeconfigBelowRoot } from '../../src/adapters/rooted-kubeconfig.js';
 import { createKubeconfigAccess, systemClock } from '../../src/index.js';
-import { kubeconfigOf } from '../credentials/world.js';
+import { kubeconfigOf } from '../../../node-update/test/credentials/world.js';
 
 let cluster: TestCluster;
 beforeEach(async () => {
@@ -53,4 +53,9 @@ describe('a kubeconfig of a node below another root', () => {
       rmSync(root, { recursive: true });
     }
   });
+});
+
+it('the paths in the first document of a kubeconfig lead below the root', async () => {
+  const text = 'users:\n- user: {tokenFile: /token}\n---\nkind: Config\n';
+  expect(await kubeconfigBelowRoot('/no-such-root', text)).toContain('/no-such-root/token');
 });

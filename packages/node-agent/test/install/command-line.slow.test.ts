@@ -15,14 +15,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
+import { paths } from '@gardener-inplace/node-update';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { acquireAgentLock } from '../../src/adapters/agent-lock.js';
 import { runInstaller } from '../../src/install/command-line.js';
 import { exitCodeOf } from '../../src/install/pool-installer.js';
 import { layout, poolService } from '../../src/install/layout.js';
-import { paths } from '../../src/paths.js';
-import { workOf } from '../../src/pools/work.js';
-import { pool } from '../pools/fixture.js';
+import { usualWork } from '../../../node-update/test/pools/fixture.js';
 import { agentConfig, entry, shootNode, unit } from './machine.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'inplace-install-'));
@@ -202,7 +201,7 @@ describe('inPlacePools', () => {
     expect(files()).toEqual({});
   });
 
-  const command = { id: 'id', name: 'prepare', work: workOf(pool(), 'revision', 'node-1'), bootID: 'boot-1', since: 0 };
+  const command = { id: 'id', name: 'prepare', work: usualWork, bootID: 'boot-1', since: 0 };
   const updating = (root: string) => writeFileSync(join(root, paths.journal), JSON.stringify({ format: 1, pool: { command } }));
   const beginning = (root: string) => acquireAgentLock(join(root, layout.runtime));
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
+import { UnitBusy } from '@gardener-inplace/node-update/internal';
 import { parse } from 'yaml';
 import { unitStatesFrom } from '../../src/adapters/unit-properties.js';
 import { readAgentConfig } from '../../src/index.js';
 import { install, uninstall, update } from '../../src/install/installer.js';
 import type { Target } from '../../src/install/switch-over.js';
-import { UnitBusy } from '../../src/problems/problem.js';
 import { agentConfig, applied, createMachine, entry, gardenletUnit, interrupt, type Machine, shootNode, unit } from './machine.js';
 
 async function installed(config?: string, files = shootNode('v1')): Promise<Machine> {

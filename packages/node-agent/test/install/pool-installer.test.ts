@@ -2,14 +2,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
+import { paths } from '@gardener-inplace/node-update';
+import type { PoolJournal, PoolRun } from '@gardener-inplace/node-update/internal';
 import type { Disk } from '../../src/install/disk.js';
 import { layout, poolService, unitContent } from '../../src/install/layout.js';
 import { installForPools, TryLater, uninstallForPools } from '../../src/install/pool-installer.js';
 import type { Target } from '../../src/install/switch-over.js';
-import { paths } from '../../src/paths.js';
-import type { PoolJournal, PoolRun } from '../../src/pools/journal.js';
-import { workOf } from '../../src/pools/work.js';
-import { pool } from '../pools/fixture.js';
+import { usualWork } from '../../../node-update/test/pools/fixture.js';
 import { createMachine, interrupt, shootNode } from './machine.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'inplace-pool-install-'));
@@ -83,7 +82,7 @@ const installation = (executable: string, config: string): Record<string, string
   '/etc/systemd/system/multi-user.target.wants/gardener-inplace-node-agent.service': `-> ${poolService.unit}`,
 });
 
-const started = { work: workOf(pool(), 'revision', 'node-1'), bootID: 'boot-1', since: 0 };
+const started = { work: usualWork, bootID: 'boot-1', since: 0 };
 const order = { claim: 'claim', vocabulary: 'gep', attempt: { bootID: 'boot-1', started: '2026-01-01T00:00:00Z' } } as const;
 const runAt = (step: PoolRun['step']): PoolJournal => ({ run: { ...started, order, step, starts: { prepare: 0, apply: 0 } } });
 const busy: [string, PoolJournal][] = [

@@ -1,7 +1,7 @@
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { checksumOf, config, plainNode, readied, secretOf, textFile } from '../fixture.js';
+import { checksumOf, config, plainNode, readied, secretOf, textFile } from '../../../node-update/test/fixture.js';
 import { bundleProgram, exitOf, type MachineOptions, startMachine, until } from './machine.js';
 
 beforeAll(bundleProgram);

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from '@jest/globals';
 import { resources } from '@gardener-inplace/api';
-import { config, plainNode, secretName, secretOf, textFile } from '../fixture.js';
+import { config, plainNode, secretName, secretOf, textFile } from '../../../node-update/test/fixture.js';
 import { bundleProgram, exitOf, until } from './machine.js';
 import { type Scene, startScene } from './scene.js';
 

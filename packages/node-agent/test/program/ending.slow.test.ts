@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { checksumOf, config, plainNode, secretOf } from '../fixture.js';
+import { checksumOf, config, plainNode, secretOf } from '../../../node-update/test/fixture.js';
 import { bundle, bundleProgram, exitOf, packageRoot, startMachine, until } from './machine.js';
 
 const embedder = join(packageRoot, '.tsbuild/program/embedder.mjs');

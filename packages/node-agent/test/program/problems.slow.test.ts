@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, resources } from '@gardener-inplace/api';
 import { paths } from '../../src/index.js';
-import { config, readied, secretName, secretOf, textFile } from '../fixture.js';
+import { config, readied, secretName, secretOf, textFile } from '../../../node-update/test/fixture.js';
 import { bundleProgram, exitOf, until } from './machine.js';
 import { type Scene, startScene } from './scene.js';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
-import { checksumOf, config, plainNode, readied, secretOf } from '../fixture.js';
+import { checksumOf, config, plainNode, readied, secretOf } from '../../../node-update/test/fixture.js';
 import { bundleProgram, exitOf, program, startMachine, until } from './machine.js';
 
 beforeAll(bundleProgram);

@@ -1,8 +1,8 @@
 import { afterEach } from '@jest/globals';
 import { marks, type Node, type OperatingSystemConfig, resources } from '@gardener-inplace/api';
+import type { ListedProblem } from '@gardener-inplace/node-update/internal';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
-import type { ListedProblem } from '../../src/problems/problem-list.js';
-import { checksumOf, config, plainNode, secretOf } from '../fixture.js';
+import { checksumOf, config, plainNode, secretOf } from '../../../node-update/test/fixture.js';
 import { type MachineOptions, startMachine, until } from './machine.js';
 
 const cleanUps: (() => Promise<void> | void)[] = [];

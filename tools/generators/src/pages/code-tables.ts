@@ -75,7 +75,7 @@ function progress(): CodeRow[] {
 
 /** The tables of the packages, by the name that a section uses. */
 export async function codeTables(): Promise<Readonly<Record<string, readonly CodeRow[]>>> {
-  const { failureCodes } = (await importSources(join(root, 'packages/node-agent/src/problems'), 'failure-codes.ts')) as {
+  const { failureCodes } = (await importSources(join(root, 'packages/node-update/src/problems'), 'failure-codes.ts')) as {
     readonly failureCodes: Readonly<Record<string, Description & { readonly mode: string }>>;
   };
   const failures = (wanted: string): CodeRow[] => Object.entries(failureCodes).filter(([, { mode }]) => mode === wanted || mode === 'both');

@@ -1,0 +1,49 @@
+import type { Logger } from '@gardener-inplace/kube-runtime';
+import { paths } from '../paths.js';
+import type { Clock } from '../ports.js';
+import type { CredentialContext } from './api-access.js';
+import { targetOf } from './kubeconfig.js';
+import { newAgentKubeconfig, requestByAnyMeans } from './renewal.js';
+
+/**
+ * Gives the agent of a new machine its kubeconfig, by means of the machine's bootstrap token. One that can't be read, because somebody wrote
+ * half of it, is replaced too. Asks until somebody signs its certificate, or until the signal; does nothing where there is nothing to ask with.
+ */
+export async function writeFirstKubeconfig(context: CredentialContext): Promise<void> {
+  const { files, logger } = context.ports;
+  const path = context.settings.agentKubeconfig;
+  const present = await files.read(path);
+  if (present !== undefined && (await targetOf(present)) !== undefined) return;
+  if ((await files.read(paths.bootstrapToken)) === undefined && (await files.read(paths.kubeletClientCertificate)) === undefined) return;
+  logger.info({ path }, 'the agent has no kubeconfig and asks for a certificate');
+  const kubeconfig = await insist(
+    () => newAgentKubeconfig(context, (...wanted) => requestByAnyMeans(context, true, ...wanted)),
+    context.ports,
+    context.signal,
+  );
+  if (kubeconfig === undefined) return;
+  if ('text' in kubeconfig) await files.write(path, kubeconfig.text, 0o600);
+  else logger.error({ detail: kubeconfig.problem, help: 'set apiServer in the config file' }, 'cannot create a kubeconfig for the agent');
+}
+
+const firstPause = 1000;
+const longestPause = 60_000;
+
+/** The network of a new machine may come up late, and systemd gives up on a service that ends too often. Undefined after the signal. */
+export async function insist<T>(
+  ask: () => Promise<T>,
+  { clock, logger }: { readonly clock: Clock; readonly logger: Pick<Logger, 'error'> },
+  signal: AbortSignal,
+): Promise<T | undefined> {
+  for (let pause = firstPause; !signal.aborted; pause = Math.min(pause * 2, longestPause)) {
+    try {
+      return await ask();
+    } catch (error) {
+      if (signal.aborted) return undefined;
+      const detail = error instanceof Error ? error.message : String(error);
+      logger.error({ detail, seconds: pause / 1000 }, 'no certificate was issued yet; retrying');
+      await clock.sleep(pause, signal).catch(() => undefined);
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,22 @@
+// Unsupported: any release may change these names. They are for `node-agent`, which depends on the exact version of this package.
+
+export { createNotifier, type Notifier } from './agent/notifier.js';
+export { writeFirstKubeconfig } from './credentials/first-kubeconfig.js';
+export { isBusy } from './decide/unit-job.js';
+export { currentNode, type Duty, type DutyContext, repeat } from './duties/duty.js';
+export { publishProblems } from './duties/publish-problems.js';
+export { runDuties, type SharedPorts } from './duties/run-duties.js';
+export { shareServices } from './duties/supervision.js';
+export { createTokenKeeper, type GardenerTokens } from './duties/tokens.js';
+export type { SetCondition } from './duties/unit-check.js';
+export { exists, readText } from './journal/files.js';
+export { linkedSignal } from './linked-signal.js';
+export { monotonic } from './monotonic.js';
+export { parseText, readConfig } from './plan/read-config.js';
+export { parsePoolJournal, type PoolJournal, type PoolRun } from './pools/journal.js';
+export type { PoolList, PoolPorts } from './pools/observe.js';
+export { runPoolAgent } from './pools/pool-agent.js';
+export { errorDetail } from './problems/error-detail.js';
+export { createProblemList, type ListedProblem, type ProblemList } from './problems/problem-list.js';
+export { diskProblem, isApiUnavailable, isForbidden, messageOf, ProblemError, UnitBusy, unitProblem } from './problems/problem.js';
+export { defaultSettings, longestTimer } from './settings.js';
