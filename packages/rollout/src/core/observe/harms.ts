@@ -65,14 +65,26 @@ export function signsOfHarm(context: StartContext, progress: RolloutProgress, fa
   return signs.filter((sign) => !isRecoveringByFix(sign));
 }
 
+function updateTimeOf({ nodeNamed }: StartContext, name = ''): number {
+  const each = nodeNamed(name);
+  return (each && successTime(each.marks)) ?? 0;
+}
+
+/** A host's clock may be ahead, and harm must not look older than the updates of its nodes. */
+function afterUpdates(context: StartContext, seenAt: string, nodes: readonly (string | undefined)[]): string {
+  const latest = Math.max(...nodes.map((name) => updateTimeOf(context, name)));
+  return latest > Date.parse(seenAt) ? timestamp(latest) : seenAt;
+}
+
 /**
  * A failure of a few minutes costs no canary. But a quick downgrade may have ended it, so the time that follows must not clear the version
  * for the nodes that still wait.
  */
-function briefFailures({ nodes }: StartContext, workloads: readonly FailedWorkload[]): readonly Harm[] {
+function briefFailures(context: StartContext, workloads: readonly FailedWorkload[]): readonly Harm[] {
   const brief = workloads.filter(({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true);
-  const isOpen = brief.length > 0 && nodes.some(({ state }) => state === 'waiting');
-  return isOpen ? brief.map(({ name, seenAt }) => ({ subject: name, seenAt, isAnswered: true })) : [];
+  const isOpen = brief.length > 0 && context.nodes.some(({ state }) => state === 'waiting');
+  if (!isOpen) return [];
+  return brief.map(({ name, seenAt, nodes }) => ({ subject: name, seenAt: afterUpdates(context, seenAt, nodes), isAnswered: true }));
 }
 
 /** Adds what shows now to the stored harm, and takes out what has been explained. */
@@ -82,26 +94,22 @@ export function followHarms(
   signs: readonly Sign[],
   witnesses: Witnesses,
 ): RolloutProgress['harms'] {
-  const { rules, nodeNamed, time, now } = context;
+  const { rules, now } = context;
   const cleared = failedWorkloads.filter(
     (each) => isAccepted(context, each.name) || isAllowed(context, each) || witnesses.failsOnOldNodes(each.witness, each.trouble),
   );
-  const isExplained = ({ node, subject }: Sign): boolean => {
-    if (node !== undefined && isAccepted(context, node)) return true;
-    return subject !== undefined && (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
-  };
-  const updatedAt = ({ node = '' }: Sign): number => {
-    const each = nodeNamed(node);
-    return (each && successTime(each.marks)) ?? 0;
-  };
-  const isOfLastUpdate = (harm: Harm): boolean => updatedAt(harm) <= Date.parse(harm.seenAt);
-  // The host's clock may be ahead, and harm must not look older than the update.
-  const dated = (sign: Sign): Harm => ({ ...sign, seenAt: updatedAt(sign) > time ? timestamp(updatedAt(sign)) : now });
+  const isExplained = ({ subject }: Sign): boolean =>
+    subject !== undefined && (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
+  const isOfAccepted = ({ node }: Sign): boolean => node !== undefined && isAccepted(context, node);
+  const isOfLastUpdate = ({ node, seenAt }: Harm): boolean => updateTimeOf(context, node) <= Date.parse(seenAt);
+  const dated = (sign: Sign): Harm => ({ ...sign, seenAt: afterUpdates(context, now, [sign.node]) });
   const open = unanswered(harms);
   if (open.some(isAboutAll)) return harms;
   const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
-  const added = signs.filter((sign) => !known.has(keyOf(sign))).map(dated);
-  const unexplained = [...harms, ...briefFailures(context, failedWorkloads), ...added].filter((each) => !isExplained(each));
+  const added = signs.filter((sign) => !known.has(keyOf(sign)) && !isOfAccepted(sign)).map(dated);
+  // Accepting a node spares the new canary. But that can be undone, and the node must not vouch then.
+  const stored = harms.map((harm) => (isOfAccepted(harm) ? { ...harm, isAnswered: true } : harm));
+  const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter((each) => !isExplained(each));
   const latest = new Map(unexplained.map((each) => [keyOf(each), each]));
   const all = [...latest.values()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   if (all.length === 0) return undefined;

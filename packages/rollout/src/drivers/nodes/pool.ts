@@ -13,9 +13,8 @@ import {
   readMarks,
   revisionOf,
 } from '@gardener-inplace/node-state/internal';
-import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';
-import { hasOpenAttempt, successTime } from '../../node/history.js';
+import { hasOpenAttempt } from '../../node/history.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
@@ -29,7 +28,18 @@ import { isLeftOut, isNamesake } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';
 import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
-import { agentNeeds, type Answer, answerOf, askedSince, hasRun, oldAgentOn, overlapOn, patchesAhead, targetOf } from './reports.js';
+import {
+  agentNeeds,
+  type Answer,
+  answerOf,
+  askedSince,
+  hasDiedLate,
+  hasRun,
+  oldAgentOn,
+  overlapOn,
+  patchesAhead,
+  targetOf,
+} from './reports.js';
 import { recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
@@ -170,7 +180,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
-  const isSuspect = (node: Node): boolean => hasRun(node, target) && wasUpForADay(node, successTime(readMarks(node))) !== true;
+  const isSuspect = (node: Node): boolean => hasRun(node, target) && !hasDiedLate(seen(node), wanted);
   const silenced = members.find((node) => unknown(nameOf(node)) && isSuspect(node) && !setAside.has(nameOf(node)));
   const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
   const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;

@@ -4,9 +4,10 @@ import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/ap
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
 import { decodeNode, formatTarget, parseTarget, readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
+import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';
 import { agentProblemsOf } from '../../node/agent-problems.js';
-import { hasOpenAttempt } from '../../node/history.js';
+import { hasOpenAttempt, successTime } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, listed, nameOf, own } from '../../objects/helpers.js';
@@ -94,6 +95,13 @@ export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }:
   return Date.parse(now) - Date.parse(report.at) < kubeletDelay
     ? blocked('NO_REPORT', cause, { shownAs: 'STARTING', help: 'wait for the kubelet' })
     : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
+}
+
+/** Whether the node went down more than a day after its update, and its agent had answered until then. */
+export function hasDiedLate(node: Node, wanted: Wanted): boolean {
+  const downAt = findCondition(node, 'Ready')?.lastTransitionTime;
+  if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true) return false;
+  return typeof answerOf(node, wanted, downAt) === 'string';
 }
 
 /** Whether the kubelet has the pool's version (0), a later patch of it (1), or neither. */

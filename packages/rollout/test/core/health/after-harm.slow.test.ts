@@ -81,6 +81,16 @@ describe.each(pools)('%s with %j', (kind, policy) => {
     expect(finishes(land(pool, app('web', second)))).toBe(true);
   });
 
+  it('those hours prove nothing once the node is back in the pool either', () => {
+    const pool = harmed(kind, policy, crash);
+    recover(pool);
+    pool.run(4).setAside(first, { as: 'accepted' });
+    pool.run(1).after(180);
+    startsAfter(pool, (each) => each.setAside(first, undefined));
+    expect(finishes(land(pool.release(second), app('web', second, crashing)))).toBe(false);
+    expect(finishes(land(pool, app('web', second)))).toBe(true);
+  });
+
   it('harm erases the time that an application had on that node before', () => {
     const pool = harmed(kind, policy, (each) => goDown(each.run(130)));
     startsAfter(pool, comeBack);
@@ -188,14 +198,14 @@ it('a downgraded host that needs no new revision does not spare its canary the t
   expect(finishes(land(pool, app('web', second)))).toBe(true);
 });
 
-it('a host whose clock is ahead does not vouch after its harm', () => {
+it.each([3, 10])('a host whose clock is ahead does not vouch after a failure of %i minutes', (minutes) => {
   const pool = new InPlace({}, 6);
   pool.pods = [app('web', first)];
   pool.after(0);
   pool.minute += 60;
   holdWaiting(pool, true).succeed(first);
   pool.minute -= 60;
-  land(pool.run(1), app('web', first, crashing)).run(10);
+  land(pool.run(1), app('web', first, crashing)).run(minutes);
   startsAfter(pool, recover, 300);
   expect(finishes(land(pool.release(second).run(1), app('web', second, crashing)))).toBe(false);
 });

@@ -91,3 +91,11 @@ it.each([
   pool.after(2 * day);
   expect(holdWaiting(pool, false).after(0)).toBe(started);
 });
+
+it('an agent that fell silent after its update is not excused when its node goes down days later', () => {
+  const pool = afterRunning('InPlacePool', {}, 10);
+  pool.policy = { ...pool.policy, maxUnavailable: 2 };
+  pool.silent.add(first);
+  pool.after(2 * day);
+  expect(holdWaiting(goDown(pool), false).after(1)).toBe(1);
+});
