@@ -1,4 +1,4 @@
-// Records half-finished InPlacePool rollouts under the programs of a release, for test/stored of controller and node-agent.
+// Records half-finished InPlacePool rollouts under the programs of a release, for test/stored of controller and node-update.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

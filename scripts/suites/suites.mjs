@@ -28,7 +28,7 @@ const notOnGitHub = 'root, cgroup v1';
 export const suites = [
   {
     name: 'real-node',
-    after: 'how `node-agent` installs or changes a machine',
+    after: 'how `node-agent` or `node-update` installs or changes a machine',
     command: 'npm run e2e -- real-node --require',
     needs: 'Go',
     builds: [controlPlane],
@@ -52,7 +52,7 @@ export const suites = [
   },
   {
     name: 'vm',
-    after: 'how `node-agent` runs commands or reboots',
+    after: 'how `node-agent` or `node-update` runs commands or reboots',
     command: 'npm run e2e -- vm --require',
     needs: 'Go',
     builds: [controlPlane],
@@ -60,13 +60,13 @@ export const suites = [
   },
   {
     name: 'agent-crashes',
-    after: 'the steps or the journal of `node-agent`',
+    after: 'the steps or the journal of `node-update`, or the adapters of `node-agent`',
     command: 'npm run check -- agent-crashes',
     long: 'npm run check -- agent-crashes --all',
   },
   {
     name: 'interop',
-    after: '`controller`, `node-agent`, `cli`, `worker-pool`',
+    after: '`controller`, `node-agent`, `node-update`, `cli`, `worker-pool`',
     command: 'npm run interop',
     long: 'npm run interop -- --all',
     needs: 'Go',

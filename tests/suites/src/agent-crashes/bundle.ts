@@ -9,6 +9,7 @@ const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'er
 
 /** A change to one source file of the agent. It exists only in the bundle. */
 export interface Mutation {
+  /** Relative to the sources of `node-agent`. It may lead into `node-update`. */
   readonly file: string;
   readonly replace: string;
   readonly by: string;
@@ -50,7 +51,7 @@ const externals: Plugin = {
 const sources = (mutation: Mutation | undefined): Plugin => ({
   name: 'sources',
   setup(builder) {
-    builder.onLoad({ filter: /node-agent\/src\/.*\.ts$/ }, ({ path }) => {
+    builder.onLoad({ filter: /node-(?:agent|update)\/src\/.*\.ts$/ }, ({ path }) => {
       const contents = readFileSync(path, 'utf8').replace(/^#!.*/, '');
       if (mutation === undefined || path !== join(agentSources, mutation.file)) return { contents, loader: 'ts' };
       if (!contents.includes(mutation.replace)) throw new Error(`${mutation.file} has no "${mutation.replace}": update seeded-bugs.ts`);
