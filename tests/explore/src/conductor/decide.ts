@@ -5,11 +5,12 @@ import type { Subject } from '../subject.js';
 import {
   type ConductorConfiguration,
   currentVersion,
-  hasDays,
+  hasPeriods,
   type ModelConductor,
   type ModelNode,
   nodeName,
   type Request,
+  successTime,
   timeOn,
   times,
   window,
@@ -38,7 +39,7 @@ export type Decide = (world: World, read: LeaseRead, memory: Memory) => Decided;
 /** Decides as `roll` does: with pods from the cache, then again with the live pods of the nodes that the plan relies on. */
 export function createDecider({ planConductor }: Subject, configuration: ConductorConfiguration): Decide {
   const { maxUnavailable, canary, soak, drains } = configuration;
-  const policy = { maxUnavailable, canary, soak: soak ? '1h' : '0s', ...(!hasDays(configuration) && { window }) };
+  const policy = { maxUnavailable, canary, soak: soak ? '1h' : '0s', ...(!hasPeriods(configuration) && { window }) };
   const decide: Decide = (world, read, { isAfterGap, unwritable: names }) => {
     const unwritable = Object.fromEntries(names.map((name) => [name, 'refused']));
     const snapshot = { pool: 'pool', lease: leaseObject(read), nodes: nodeObjects(world), budgets: [], isAfterGap, unwritable };
@@ -46,7 +47,7 @@ export function createDecider({ planConductor }: Subject, configuration: Conduct
       planConductor(
         { ...snapshot, evictions: drains ? {} : undefined, pods: soak ? podObjects(world, live) : [] },
         policy,
-        timeOn(world.day, times[world.window]),
+        timeOn(world.period, times[world.window]),
       );
     const cached = plan([]);
     const { writes, state, nodes } = world.nodes.some(({ isCacheStale }) => isCacheStale) ? plan(cached.reliesOn ?? []) : cached;
@@ -60,7 +61,7 @@ export function createDecider({ planConductor }: Subject, configuration: Conduct
   };
   const known = new Map<string, Decided>();
   return (world, read, memory) => {
-    const key = JSON.stringify([world.nodes.map(shown), world.window, world.day, read, memory]);
+    const key = JSON.stringify([world.nodes.map(shown), world.window, world.period, read, memory]);
     const decided = known.get(key) ?? decide(world, read, memory);
     known.set(key, decided);
     return decided;
@@ -116,19 +117,19 @@ function nodeObject(node: ModelNode, index: number): Node | [] {
       conditions: [
         { type: 'Ready', status: isDown ? 'False' : 'True', ...(readyOn !== undefined && { lastTransitionTime: timeOn(readyOn) }) },
         // The clock of machine-controller-manager is a year behind that of the conductors.
-        { type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: `2025-01-01T00:00:0${successes}Z` },
+        { type: marks.inPlaceCondition, status: 'True', reason, lastTransitionTime: successTime(successes) },
       ],
     },
   };
 }
 
 /** Each node runs one pod of a DaemonSet. The pods of the `live` nodes come from the server, the others from the cache. */
-const podObjects = ({ nodes, day }: World, live: readonly string[]): readonly Pod[] =>
+const podObjects = ({ nodes, period }: World, live: readonly string[]): readonly Pod[] =>
   nodes.flatMap(({ stage, isCrashing, isCacheStale, crashedOn }, index): Pod | [] => {
     if (stage === 'gone') return [];
     const node = nodeName(index);
     const showsCrash = isCrashing === true && (isCacheStale !== true || live.includes(node));
-    const lastCrash = showsCrash ? day : crashedOn;
+    const lastCrash = showsCrash ? period : crashedOn;
     const container = {
       name: 'driver',
       ...(showsCrash && { state: { waiting: { reason: 'CrashLoopBackOff' } } }),

@@ -18,7 +18,7 @@ import {
   type World,
 } from './world.js';
 
-type Change = Partial<ModelNode> | ((node: ModelNode, day: number) => Partial<ModelNode>);
+type Change = Partial<ModelNode> | ((node: ModelNode, period: number) => Partial<ModelNode>);
 type NodeEvent = readonly [words: string, when: (node: ModelNode) => boolean | undefined, change: Change, disturbance?: Disturbance];
 
 const uncordoned = { isCordoned: false, isCordonedByConductor: false };
@@ -31,7 +31,7 @@ const nodeEvents: readonly NodeEvent[] = [
   ['is released', ({ isHeld }) => isHeld, { isHeld: false }],
   ['is uncordoned', (node) => node.isCordoned && !node.isCordonedByConductor, uncordoned],
   ['loses the cordon of a conductor', (node) => node.isCordonedByConductor, uncordoned, 'unlabel'],
-  ['is ready again', ({ isDown }) => isDown, (_, day) => ({ isDown: false, readyOn: day, seen: undefined })],
+  ['is ready again', ({ isDown }) => isDown, (_, period) => ({ isDown: false, readyOn: period, seen: undefined })],
   ['is labelled as a candidate', ({ stage, isDue }) => stage === 'done' && isDue, { stage: 'candidate', isDue: false }],
   ['is held', ({ stage, isHeld }) => stage === 'candidate' && !isHeld, { isHeld: true }, 'hold'],
   ['is cordoned', ({ stage, isCordoned }) => stage !== 'gone' && !isCordoned, { isCordoned: true }, 'cordon'],
@@ -44,7 +44,7 @@ const nodeEvents: readonly NodeEvent[] = [
 ];
 
 const isWellCanary = (node: ModelNode): boolean => node.role === 'canary' && healthOf(node) === 'well';
-const recovered: Change = (_, day) => ({ isCrashing: false, isCacheStale: false, crashedOn: day, seen: undefined });
+const recovered: Change = (_, period) => ({ isCrashing: false, isCacheStale: false, crashedOn: period, seen: undefined });
 
 /** These leave the Node object as it is. */
 const podEvents: readonly NodeEvent[] = [
@@ -66,7 +66,7 @@ export function* nodeSteps(
     ] as const) {
       for (const [words, when, change, disturbance] of events) {
         if (!when(node) || (disturbance !== undefined && !may(disturbance))) continue;
-        const next = apply(world, index, typeof change === 'function' ? change(node, world.day) : change);
+        const next = apply(world, index, typeof change === 'function' ? change(node, world.period) : change);
         yield { words: `${name} ${words}`, next, disturbance };
       }
     }
@@ -120,15 +120,15 @@ function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
   }
 }
 
-/** A soak or a timeout begins only with the rollout or after a disturbance, so the days are few. */
-export function* daySteps(world: World): Iterable<Step> {
+/** A soak or a timeout begins only with the rollout or after a disturbance, so the periods are few. */
+export function* periodSteps(world: World): Iterable<Step> {
   const { soakingSince, soakedAt, failedWorkloads = [] } = recordIn(world.lease);
-  const today = timeOn(world.day);
-  const isSoaking = soakingSince === today && soakedAt === undefined;
-  const isRecovering = failedWorkloads.some(({ wellSince }) => wellSince === today);
-  if (!isSoaking && !isRecovering && !missedIn(world).some(({ since, hasFailed }) => since === today && hasFailed !== true)) return;
+  const now = timeOn(world.period);
+  const isSoaking = soakingSince === now && soakedAt === undefined;
+  const isRecovering = failedWorkloads.some(({ wellSince }) => wellSince === now);
+  if (!isSoaking && !isRecovering && !missedIn(world).some(({ since, hasFailed }) => since === now && hasFailed !== true)) return;
   const nodes = world.nodes.map((node) => (isWellCanary(node) ? changed(node, { hasSoaked: true }) : node));
-  yield { words: 'a day passes', next: { ...world, nodes, day: world.day + 1 } };
+  yield { words: '90 minutes pass', next: { ...world, nodes, period: world.period + 1 } };
 }
 
 export function* windowSteps(world: World): Iterable<Step> {

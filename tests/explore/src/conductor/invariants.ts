@@ -1,5 +1,14 @@
 import type { Decided } from './decide.js';
-import { changed, type ConductorConfiguration, hasDays, type Health, type ModelNode, nodeName, type Request, type World } from './world.js';
+import {
+  changed,
+  type ConductorConfiguration,
+  hasPeriods,
+  type Health,
+  type ModelNode,
+  nodeName,
+  type Request,
+  type World,
+} from './world.js';
 
 /** The checker's own reading of the Lease: it shares no code with the subject. */
 interface StoredRecord {
@@ -111,7 +120,7 @@ export function judgeUnwritable(
   if (decided.isDone && open.length > 0) return `done: ${open[0]!.name} is unwritable, and still needs a write`;
 
   const { canary, maxUnavailable } = configuration;
-  const mayHaveToWait = canary > 0 || hasDays(configuration) || world.window === 'closed';
+  const mayHaveToWait = canary > 0 || hasPeriods(configuration) || world.window === 'closed';
   if (mayHaveToWait || chosenBy(decided).length > 0) return undefined;
   // Any of the named nodes may have a slot.
   const busy = nodes.filter((node) => isAway(node) || open.includes(node));

@@ -1,6 +1,6 @@
 import type { Subject } from '../subject.js';
 import { createDecider, type Decide, leaseOf, type Memory } from './decide.js';
-import { daySteps, nodeSteps, personSteps, windowSteps } from './environment.js';
+import { periodSteps, nodeSteps, personSteps, windowSteps } from './environment.js';
 import { healthOf, judgeDecision, judgeEvidence, judgeSelection, judgeUnwritable, noteRecord, roleOf } from './invariants.js';
 import {
   annotated,
@@ -9,7 +9,7 @@ import {
   currentVersion,
   type Disturbance,
   dropRefused,
-  hasDays,
+  hasPeriods,
   type ModelConductor,
   nodeName,
   type Request,
@@ -28,7 +28,7 @@ export function createSteps(subject: Subject, configuration: ConductorConfigurat
     return [
       ...conductorSteps(world, decide, may('gap'), configuration),
       ...nodeSteps(world, may, configuration),
-      ...(hasDays(configuration) ? [...personSteps(world, subject), ...daySteps(world)] : windowSteps(world)),
+      ...(hasPeriods(configuration) ? [...personSteps(world, subject), ...periodSteps(world)] : windowSteps(world)),
     ].flatMap((step) => {
       if (step.disturbance === undefined) return [step];
       return may(step.disturbance) ? [{ ...step, next: { ...step.next, faults: world.faults - 1 } }] : [];
@@ -84,7 +84,7 @@ function decision(world: World, index: number, decide: Decide, memory: Memory, c
     if (request.object === 'lease') return { ...request, saw: world.nodes.map(healthOf) };
     return request.selects === true ? { ...request, role: roleOf(world, request.object, configuration) } : request;
   };
-  const requests = hasDays(configuration) ? decided.requests.map(noted) : decided.requests;
+  const requests = hasPeriods(configuration) ? decided.requests.map(noted) : decided.requests;
   const next = dropRefused(withConductor(world, index, { requests }));
   const isCurrent = read.version === currentVersion('lease');
   // On an outdated Lease, only what the server will still accept has an effect.

@@ -50,7 +50,7 @@ export interface ModelNode {
   readonly isCrashing?: boolean;
   /** The conductors' cache does not show yet that its pod is crashing. */
   readonly isCacheStale?: boolean;
-  /** The days on which it last became ready, and on which its pod last crashed. */
+  /** The periods in which it last became ready, and in which its pod last crashed. */
   readonly readyOn?: number | undefined;
   readonly crashedOn?: number | undefined;
 
@@ -99,8 +99,8 @@ export interface World {
   /** Requests that timed out, or whose conductors crashed. They arrive at any later time, or never. */
   readonly orphans: readonly Request[];
   readonly window: keyof typeof times;
-  /** A day outlasts the soak and every timeout. It passes only while the record waits for one of them. */
-  readonly day: number;
+  /** A period outlasts the soak and every timeout. It passes only while the record waits for one of them. */
+  readonly period: number;
   readonly faults: number;
   /** A person has accepted the workload of the pods, so they crash no more. */
   readonly isAccepted?: true;
@@ -109,10 +109,17 @@ export interface World {
 export const times = { open: '2026-01-01T09:50:00Z', closed: '2026-01-01T10:06:00Z', reopened: '2026-01-01T10:10:00Z' } as const;
 export const window = { start: '10:10', end: '10:05' } as const;
 
-export const timeOn = (day: number, time: string = times.open): string => time.replace('-01T', `-${String(day + 1).padStart(2, '0')}T`);
+/** A run has to stay within 24 hours of its updates. A node that goes down later stops nothing, and the invariants make no such exception. */
+const periodMilliseconds = 90 * 60_000;
 
-/** Whether days pass. Such a pool has no window: an update that lasts overnight would never fit it again. */
-export const hasDays = ({ soak, disturbances }: ConductorConfiguration): boolean => soak || disturbances.includes('deletion');
+export const timeOn = (period: number, time: string = times.open): string =>
+  new Date(Date.parse(time) + period * periodMilliseconds).toISOString().replace('.000', '');
+
+/** Each update of a node has a time of its own, shortly before the first period. */
+export const successTime = (successes: number): string => `2026-01-01T09:00:0${successes}Z`;
+
+/** Whether periods pass. Such a pool has no window, because that has a clock of its own. */
+export const hasPeriods = ({ soak, disturbances }: ConductorConfiguration): boolean => soak || disturbances.includes('deletion');
 
 export const initialWorld = ({ nodes, conductors, faults }: ConductorConfiguration): World => ({
   nodes: Array.from({ length: nodes }, () => ({ stage: 'candidate', successes: 0 })),
@@ -120,7 +127,7 @@ export const initialWorld = ({ nodes, conductors, faults }: ConductorConfigurati
   conductors: Array.from({ length: conductors }, () => ({ requests: [] })),
   orphans: [],
   window: 'open',
-  day: 0,
+  period: 0,
   faults,
 });
 
