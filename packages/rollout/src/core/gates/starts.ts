@@ -128,12 +128,15 @@ function lastingMemory(seen: Observation, failedWorkloads: PoolMemory['failedWor
 
 /** The updated nodes whose health is looked at. */
 function judgedNodes({ progress = noProgress, policy, nodeNamed }: StartContext, { updated }: Observation): readonly string[] {
-  const { tracked = [], running, canaries, lastWave, hooks = [], failedWorkloads = [] } = progress;
+  const { tracked = [], running, canaries, lastWave, hooks = [], failedWorkloads = [], harms = [] } = progress;
   const isTrying = runningTrial(progress) !== undefined || failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
   const tried = isTrying ? updated.slice(0, 10) : [];
+  // A canary that was replaced after its harm is the most likely node to fail again.
+  const harmed = [...new Set(harms.flatMap(({ node }) => node ?? []))].slice(0, 10);
   const names = [
     ...[...tracked, ...running, ...tried].map(({ name }) => name),
     ...canaries,
+    ...harmed,
     ...(policy.waitForPods === true ? lastWave : []),
   ];
   return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter((name) => nodeNamed(name)?.state === 'done');
