@@ -5,7 +5,7 @@
  * - Name things in a cluster: {@link resources}, {@link marks}, {@link operations}
  * - Read a Shoot or a CloudProfile: {@link isInPlace}, {@link effectiveKubernetesVersion}, {@link pendingWorkersOf},
  *   {@link inPlaceConfigOf}
- * - Compare and parse values: {@link compareVersions}, {@link orderVersions}, {@link parseVersion}, {@link parseQuantity},
+ * - Compare and parse values: {@link comparisonResult}, {@link orderVersions}, {@link parseVersion}, {@link parseQuantity},
  *   {@link durationMilliseconds}
  * - Work with whole objects: {@link schemas}, {@link toPlain}
  *
@@ -37,7 +37,7 @@ export { customResources, type CustomResourceTraits } from './custom-resources.j
 export { resources, type ResourceType } from './resources.js';
 export type { Order, Result, ValueError } from './values/result.js';
 export { majorMinor, normalizeVersion, parseVersion, type Version } from './values/version.js';
-export { compareVersions, isVersionLowerThan, orderVersions, skipsMinor, type VersionOperator } from './values/version-comparison.js';
+export { comparisonResult, orderVersions, minorSkipResult, type VersionOperator } from './values/version-comparison.js';
 export {
   canonicalQuantity,
   compareQuantities,
@@ -51,10 +51,10 @@ export { durationMilliseconds, formatDuration, parseDuration } from './values/du
 export { isInPlace, isManualInPlace } from './shoot/update-strategy.js';
 export { effectiveKubelet, effectiveKubernetesVersion } from './shoot/effective-kubernetes.js';
 export type { Reading, Vocabulary, VocabularyConflict } from './vocabulary/vocabulary.js';
-export { inPlaceConfigOf, writeInPlaceConfig } from './vocabulary/image-in-place-updates.js';
+export { inPlaceConfigOf, type InPlaceUpdateConfig, writeInPlaceConfig } from './vocabulary/image-in-place-updates.js';
 export { inPlaceSpecOf, osUpdateOf, writeInPlaceSpec, writeOsUpdate } from './vocabulary/operating-system-config.js';
 export { pendingWorkersOf, writePendingWorkers, type PendingWorkers } from './vocabulary/pending-workers.js';
-export { isUpdateForced, writeForce } from './vocabulary/force.js';
+export { forceReading, writeForce } from './vocabulary/force.js';
 export { kubeletConfigOf, writeKubeletConfig } from './vocabulary/kubelet-config.js';
 export { orchestrationTypeOf, writeOrchestrationType } from './vocabulary/orchestration-type.js';
 export type { JsonSchema } from './schemas/json-schema.js';
@@ -62,3 +62,4 @@ export { openSchema } from './schemas/open-schema.js';
 export { inPlacePoolDefinition } from './schemas/in-place-pool-definition.generated.js';
 export { schemas } from './schemas/schemas.generated.js';
 export { isRecord } from './values/record.js';
+export { compareVersions, isUpdateForced, isVersionLowerThan, skipsMinor } from './deprecated.js';

@@ -28,7 +28,7 @@ export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number
   return { ok: true, value: [...a.positions].filter((position) => !b.positions.has(position)).sort((x, y) => x - y) };
 }
 
-/** Whether the first set is a subset of the second. */
+/** @deprecated This returns an object, not a boolean. Use {@link difference}: its `value` is empty if `a` is a subset of `b`. */
 export function isSubset(a: FeatureSet, b: FeatureSet): Result<boolean> {
   const missing = difference(a, b);
   return missing.ok ? { ok: true, value: missing.value.length === 0 } : missing;

@@ -9,6 +9,7 @@ import { readSurface } from './programs/surface.js';
 import { describe } from './report.js';
 import { comparePackages } from './types/compare-packages.js';
 import { readDeclarations } from './types/declarations.js';
+import { misleadingNames } from './types/misleading-names.js';
 
 const usage = `usage: npm run check -- api [--record CHECKOUT]
 
@@ -24,7 +25,9 @@ const written = ['controller: ControllerConfig', 'admission: AdmissionConfig'];
 
 async function check(): Promise<number> {
   const [programs, readers, today] = [await readSurface(root), await readersOf(root), readDeclarations(root)];
-  let open = 0;
+  const misleading = misleadingNames(readDeclarations(root, String));
+  for (const line of misleading) console.log(line);
+  let open = misleading.length;
   for (const { commit, declarations, surface } of readBaselines(baselines)) {
     const differences = [
       ...comparePackages(declarations, today, written),

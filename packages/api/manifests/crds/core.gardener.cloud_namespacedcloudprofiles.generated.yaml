@@ -70,12 +70,12 @@ spec:
          "inPlaceUpdates":{"description":"Shipped spelling. Absent: not usable for pools that are updated in place.","type":"object",
          "properties":{
          "supported":{"description":"Pools that are updated in place may use the version only when this is true. Default false.","type":"boolean","nullable":true},
-         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
+         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `comparisonResult(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
          "minVersionForInPlaceUpdate":{"description":"Spelling of the minimum in a comment of GEP-0031; read, never written.","type":"string","nullable":true}},"nullable":true},
          "inPlaceUpdateConfig":{"description":"GEP-0031 spelling.","type":"object",
          "properties":{
          "supported":{"description":"Pools that are updated in place may use the version only when this is true. Default false.","type":"boolean","nullable":true},
-         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
+         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `comparisonResult(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
          "minVersionForInPlaceUpdate":{"description":"Spelling of the minimum in a comment of GEP-0031; read, never written.","type":"string","nullable":true}},"nullable":true}},"required":["version"],"nullable":true},"nullable":true}},"required":["name"],"nullable":true},"nullable":true},
          "machineTypes":{"description":"Machine types on offer.","type":"array",
          "items":{"description":"A kind of machine that the infrastructure has.","type":"object",
@@ -169,12 +169,12 @@ spec:
          "inPlaceUpdates":{"description":"Shipped spelling. Absent: not usable for pools that are updated in place.","type":"object",
          "properties":{
          "supported":{"description":"Pools that are updated in place may use the version only when this is true. Default false.","type":"boolean","nullable":true},
-         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
+         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `comparisonResult(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
          "minVersionForInPlaceUpdate":{"description":"Spelling of the minimum in a comment of GEP-0031; read, never written.","type":"string","nullable":true}},"nullable":true},
          "inPlaceUpdateConfig":{"description":"GEP-0031 spelling.","type":"object",
          "properties":{
          "supported":{"description":"Pools that are updated in place may use the version only when this is true. Default false.","type":"boolean","nullable":true},
-         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
+         "minVersionForUpdate":{"description":"Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared as `comparisonResult(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.","type":"string","nullable":true},
          "minVersionForInPlaceUpdate":{"description":"Spelling of the minimum in a comment of GEP-0031; read, never written.","type":"string","nullable":true}},"nullable":true}},"required":["version"],"nullable":true},"nullable":true}},"required":["name"],"nullable":true},"nullable":true},
          "machineTypes":{"description":"Machine types on offer.","type":"array",
          "items":{"description":"A kind of machine that the infrastructure has.","type":"object",

@@ -18,7 +18,7 @@ export interface ImageInPlaceUpdates {
   readonly supported: boolean;
   /**
    * Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
-   * as `compareVersions(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.
+   * as `comparisonResult(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.
    *
    * @source Gardener, `validateMachineImageVersionInPlaceUpdate`
    */

@@ -153,6 +153,7 @@ export interface OperatingSystemConfigStatus {
     /**
      * The program that updates the operating system. GEP-0031 shows a list of one.
      *
+     * @see `osUpdateOf`, which reads either form
      * @since Gardener 1.113
      */
     readonly osUpdate?: OSUpdate | readonly OSUpdate[];

@@ -71,12 +71,12 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
  * would; to sort, use `orderVersions`.
  *
  * ```ts
- * compareVersions('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }
- * compareVersions('1592.1.9', '<=', '1592.1.0'); // { ok: true, value: false }
+ * comparisonResult('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }
+ * comparisonResult('1592.1.9', '<=', '1592.1.0'); // { ok: true, value: false }
  * ```
  * @source Gardener, `CompareVersions`
  */
-export function compareVersions(a: string, operator: VersionOperator, b: string): Result<boolean> {
+export function comparisonResult(a: string, operator: VersionOperator, b: string): Result<boolean> {
   if (typeof operator !== 'string' || !Object.hasOwn(holds, operator))
     return fail('VERSION_OPERATOR_UNKNOWN', operator, 'is not one of < <= > >= =');
   const bound = parseBound(b);
@@ -86,21 +86,14 @@ export function compareVersions(a: string, operator: VersionOperator, b: string)
 }
 
 /**
- * Whether `a` is lower than `b`: `compareVersions(a, '<', b)`.
- *
- * @source Gardener, `CompareVersions`
- */
-export const isVersionLowerThan = (a: string, b: string): Result<boolean> => compareVersions(a, '<', b);
-
-/**
  * Whether an update skips a Kubernetes minor version. A pre-release two minors up and any new major version count as a skip.
  *
  * ```ts
- * skipsMinor('1.31.4', '1.33.0'); // { ok: true, value: true }
+ * minorSkipResult('1.31.4', '1.33.0'); // { ok: true, value: true }
  * ```
  * @source Gardener, `ValidateKubernetesVersionUpdate`
  */
-export function skipsMinor(from: string, to: string): Result<boolean> {
+export function minorSkipResult(from: string, to: string): Result<boolean> {
   const old = parseVersion(from);
   if (!old.ok) return old;
   const version = toSemVer(to);
@@ -111,7 +104,7 @@ export function skipsMinor(from: string, to: string): Result<boolean> {
 
 /**
  * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a suffix are equal. To decide as Gardener
- * would, use `compareVersions`.
+ * would, use `comparisonResult`.
  *
  * ```ts
  * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }

@@ -10,7 +10,7 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
  *
  * @source V-SHOOT-18; GEP-0031 "ManualInPlaceUpdate strategy"
  */
-export function isUpdateForced(shoot: Input<Shoot>): Reading<boolean> {
+export function forceReading(shoot: Input<Shoot>): Reading<boolean> {
   const annotations = shoot?.metadata?.annotations ?? {};
   const gep = annotations[operations.gepForceAnnotation] ?? undefined;
   const shipped = annotations[operations.annotation] === operations.force;

@@ -3,6 +3,9 @@ import type { ImageInPlaceUpdates, MachineImageVersion } from '../kinds/cloud-pr
 import { shown } from './shown.js';
 import { disagreement, type Reading, type Vocabulary, type VocabularyConflict } from './vocabulary.js';
 
+/** What GEP-0031 calls `inPlaceUpdateConfig`, and Gardener `inPlaceUpdates`. `inPlaceConfigOf` reads either from an image version. */
+export type InPlaceUpdateConfig = ImageInPlaceUpdates;
+
 /** The minimum under either of its two names, always returned as `minVersionForUpdate`. */
 const readSection = (given: ImageInPlaceUpdates): ImageInPlaceUpdates => {
   if (given.minVersionForInPlaceUpdate === undefined) return given;

@@ -1,4 +1,4 @@
-import { compareVersions, type Shoot } from '@gardener-inplace/api';
+import { comparisonResult, type Shoot } from '@gardener-inplace/api';
 import { runRules, shootState, validateShootCreate, validateShootUpdate } from '@gardener-inplace/validation';
 import { knownFeatures } from '@gardener-inplace/validation/rules';
 import type { Envelope } from '../harness/trial.js';
@@ -72,7 +72,7 @@ interface Comparison {
 
 export const judgeVersions = ({ versions }: VersionQuestion, { answer, panic }: Envelope<Comparison>): readonly Verdict[] => {
   if (answer === undefined) return [different('versions', 'an answer', panic)];
-  const ours = compareVersions(versions.left, versions.operator, versions.right);
+  const ours = comparisonResult(versions.left, versions.operator, versions.right);
   const words = (value: boolean | undefined): string => (value === undefined ? 'not comparable' : `a ${versions.operator} b is ${value}`);
   const theirs = answer.incomparable ? undefined : answer.result;
   const verdict = compare('versions', ours.ok ? ours.value : undefined, theirs, words);

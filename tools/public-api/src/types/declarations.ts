@@ -22,9 +22,10 @@ const specifier = /((?:from|import)\s*\(?\s*)(['"])([^'"]+)\2/g;
 /**
  * What the packages of a built checkout declare to their users: all that can be reached from an entry, without comments and private members.
  *
+ * @param prepare is applied to the text of each file. Pass `String` to keep the comments.
  * @throws Error where a package was not compiled.
  */
-export function readDeclarations(checkout: string): Declarations {
+export function readDeclarations(checkout: string, prepare = bare): Declarations {
   const found = new Map<string, string>();
   const packages = join(checkout, 'packages');
   const allEntries = readdirSync(packages).flatMap((name) => furtherEntries(packages, name));
@@ -38,7 +39,7 @@ export function readDeclarations(checkout: string): Declarations {
     const file = join(packages, name, '.tsbuild/src', ...rest);
     if (!existsSync(file)) throw new Error(`${file} is missing: run \`npm run build\` there first`);
     const folder = dirname(path);
-    const text = bare(readFileSync(file, 'utf8')).replace(specifier, (whole, before: string, quote: string, imported: string) => {
+    const text = prepare(readFileSync(file, 'utf8')).replace(specifier, (whole, before: string, quote: string, imported: string) => {
       const target = targetOf(imported, folder, paths);
       if (target === undefined) return whole;
       waiting.push(target.replace(/\.js$/, '.d.ts'));
