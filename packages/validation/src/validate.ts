@@ -18,29 +18,48 @@ import { extensionState, operatingSystemConfigRules, workerRules } from './rules
 import { machineDeploymentRules, machineDeploymentState } from './rules/machine-deployment.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
-/**
- * Validates a new Shoot. Returns an empty list if it is valid, and never throws on a malformed Shoot. For a verdict, use `judgeShoot`: this
- * is only one of its steps.
- *
- * Runs the static rules only. {@link admitShoot} checks the CloudProfile, and {@link defaultShoot} applies defaults.
- */
-export function validateShootCreate(shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
-  const state = shootState(shoot, options);
-  return runBlocks(shootCreateRules, state, state.settings.strict);
+interface ShootValidationOptions extends ValidationOptions {
+  /** The profile that the Shoot names. Default: none, so versions, images and machine types are not looked up. */
+  readonly cloudProfile?: Input<CloudProfile> | undefined;
 }
 
 /**
- * Validates a Shoot update. Returns an empty list if it is allowed. Pools are matched by name, and `status` is read from the new Shoot. For
- * a verdict, use `judgeShoot`: this runs only its static rules.
+ * Without `options.cloudProfile`, this leaves out whether versions and machine types are offered, and whether an image supports in-place
+ * updates. It returns the errors of a new Shoot, and never throws on a malformed one.
+ *
+ * For a verdict, use `judgeShoot`, which also checks the structure and fills in defaults.
+ */
+export function validateShootCreate(shoot: Input<Shoot>, options: ShootValidationOptions = {}): readonly FieldError[] {
+  const state = shootState(shoot, options);
+  return withProfileErrors(runBlocks(shootCreateRules, state, state.settings.strict), { operation: 'create', shoot }, options);
+}
+
+/**
+ * Without `options.cloudProfile`, this leaves out `minVersionForUpdate`, whether an image supports in-place updates, and whether versions
+ * and machine types are offered. It returns the errors of a Shoot update. Pools are matched by name, and `status` is read from the new Shoot.
+ *
+ * For a verdict, use `judgeShoot`, which also checks the structure and the provider's rules, and fills in defaults.
  *
  * ```ts
- * for (const { field, detail } of validateShootUpdate(old, shoot)) console.error(`${field}: ${detail}`);
+ * for (const { field, detail } of validateShootUpdate(old, shoot, { cloudProfile })) console.error(`${field}: ${detail}`);
  * // spec.provider.workers[0].machine.type: cannot change from m5.large to m5.xlarge: an in-place update keeps the machine
  * ```
  */
-export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, options: ValidationOptions = {}): readonly FieldError[] {
+export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, options: ShootValidationOptions = {}): readonly FieldError[] {
   const update = shootUpdate(old, shoot, options);
-  return runBlocks(shootUpdateRules, update, update.settings.strict);
+  return withProfileErrors(runBlocks(shootUpdateRules, update, update.settings.strict), { operation: 'update', old, shoot }, options);
+}
+
+function withProfileErrors(
+  errors: readonly FieldError[],
+  request: Omit<Parameters<typeof admitShoot>[0], 'cloudProfile'>,
+  options: ShootValidationOptions,
+): readonly FieldError[] {
+  const cloudProfile = options?.cloudProfile ?? undefined;
+  if (cloudProfile === undefined) return errors;
+  // Both sets of rules report a field that cannot be read.
+  const reported = new Set(errors.map(({ rule, field }) => `${rule} ${field}`));
+  return [...errors, ...admitShoot({ ...request, cloudProfile }, options).filter(({ rule, field }) => !reported.has(`${rule} ${field}`))];
 }
 
 /** A request to store a Shoot. Deletions, and updates that change neither spec nor metadata, are not checked. */

@@ -1,4 +1,4 @@
-import { compareVersions, type CloudProfile, type Shoot } from '@gardener-inplace/api';
+import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import { entriesOf, isMembers, memberAt, settingsOf, textOf, type ValidationOptions } from '../model/input.js';
 import { semanticallyEqual } from '../model/semantic-equality.js';
 import { readShoot } from '../model/shoot.js';
@@ -127,7 +127,7 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
 /** Aligns `cloudProfile` with the older `cloudProfileName`, which ends with Kubernetes 1.34. Gardener: `SyncCloudProfileFields`. */
 function withProfileReference(shoot: unknown, old: unknown): unknown {
   if (memberAt(shoot, ...deletionPath) !== undefined) return shoot;
-  const since134 = compareVersions(textOf(memberAt(shoot, 'spec', 'kubernetes', 'version')) ?? '', '>=', '1.34');
+  const since134 = comparisonResult(textOf(memberAt(shoot, 'spec', 'kubernetes', 'version')) ?? '', '>=', '1.34');
   const allowsName = !(since134.ok && since134.value);
   const name = memberAt(shoot, 'spec', 'cloudProfileName');
   const reference = memberAt(shoot, 'spec', 'cloudProfile') ?? (allowsName && name !== undefined ? { name } : undefined);

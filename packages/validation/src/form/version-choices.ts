@@ -1,4 +1,4 @@
-import { requireOptions, skipsMinor, toPlain } from '@gardener-inplace/api';
+import { requireOptions, minorSkipResult, toPlain } from '@gardener-inplace/api';
 import type { ShootRule } from '../custom-rule.js';
 import { untyped } from '../custom-rule.js';
 import { admissionOf, regionOf } from '../model/admission.js';
@@ -98,7 +98,7 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, optio
       offers: distinct,
       judge: judgeOf('kubernetes', versionIn, stored, offers, options),
       isNear: (from, to) => {
-        const skips = skipsMinor(from, to.version);
+        const skips = minorSkipResult(from, to.version);
         return skips.ok && !skips.value;
       },
       choose: ({ version }) => (version === versionIn(stored) ? stored : choose(version)),

@@ -1,4 +1,4 @@
-import { isVersionLowerThan } from '@gardener-inplace/api';
+import { comparisonResult } from '@gardener-inplace/api';
 import type { Params } from '../rule.js';
 import { isOfferedFor, isReachableFrom, isUsableInPlace, type ImageVersion } from './cloud-profile.js';
 import {
@@ -147,7 +147,7 @@ export function lacksSupport({ pool, before, offer }: ImageChoice): boolean {
 }
 
 const isStepBack = ({ pool, before }: ImageChoice): boolean => {
-  const lower = isVersionLowerThan(pool.image?.version ?? '', before?.image?.version ?? '');
+  const lower = comparisonResult(pool.image?.version ?? '', '<', before?.image?.version ?? '');
   return lower.ok && lower.value;
 };
 

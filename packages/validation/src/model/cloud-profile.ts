@@ -1,4 +1,4 @@
-import { compareVersions, inPlaceConfigOf, type MachineImageVersion, type VocabularyConflict } from '@gardener-inplace/api';
+import { comparisonResult, inPlaceConfigOf, type MachineImageVersion, type VocabularyConflict } from '@gardener-inplace/api';
 import { fieldPath, type FieldPath } from '../rule.js';
 import {
   contradictionAt,
@@ -102,7 +102,7 @@ export const isUsableInPlace = ({ inPlace }: ImageVersion): boolean => inPlace?.
  */
 export function isReachableFrom({ inPlace }: ImageVersion, current: string): boolean {
   if (inPlace?.supported !== true || inPlace.minimum === undefined) return false;
-  const reached = compareVersions(inPlace.minimum, '<=', current);
+  const reached = comparisonResult(inPlace.minimum, '<=', current);
   return reached.ok && reached.value;
 }
 

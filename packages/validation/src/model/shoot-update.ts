@@ -1,4 +1,4 @@
-import { isVersionLowerThan, skipsMinor } from '@gardener-inplace/api';
+import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import type { FieldPath } from '../rule.js';
 import { contradictionAt, settingsOf, type InputProblems, type Settings, type ValidationOptions } from './input.js';
 import { readShoot, type Pool, type ShootView } from './shoot.js';
@@ -94,7 +94,7 @@ export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[
   for (const pair of update.pairs) {
     if (!last || last.from !== pair.before?.version || last.to !== pair.pool.version) {
       last = poolChange(update, pair);
-      const [lower, skips] = [isVersionLowerThan(last.to, last.from), skipsMinor(last.from, last.to)];
+      const [lower, skips] = [comparisonResult(last.to, '<', last.from), minorSkipResult(last.from, last.to)];
       isUsual = lower.ok && !lower.value && skips.ok && !skips.value;
     }
     if (!isUsual) unusual.push(poolChange(update, pair));
@@ -112,13 +112,13 @@ const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionCh
 
 /** Whether the new version can be compared with the old one at all. */
 export const isComparable = ({ from, to, isStepwise }: VersionChange): boolean =>
-  to !== '' && isVersionLowerThan(to, from).ok && (!isStepwise || skipsMinor(from, to).ok);
+  to !== '' && comparisonResult(to, '<', from).ok && (!isStepwise || minorSkipResult(from, to).ok);
 
 const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
 
-export const isDowngrade = ({ from, to }: VersionChange): boolean => to !== '' && holds(isVersionLowerThan(to, from));
+export const isDowngrade = ({ from, to }: VersionChange): boolean => to !== '' && holds(comparisonResult(to, '<', from));
 
-export const isMinorSkip = ({ from, to }: VersionChange): boolean => to !== '' && holds(skipsMinor(from, to));
+export const isMinorSkip = ({ from, to }: VersionChange): boolean => to !== '' && holds(minorSkipResult(from, to));
 
 /** The parameters that describe a change in a finding. */
 export const paramsOf = ({ from, to, pool }: VersionChange) => ({ from, to, ...(pool === undefined ? {} : { pool }) });

@@ -1,4 +1,4 @@
-import { compareVersions, parseVersion, timeOf, type Version, type VersionOperator } from '@gardener-inplace/api';
+import { comparisonResult, parseVersion, timeOf, type Version, type VersionOperator } from '@gardener-inplace/api';
 import type { FieldPath } from '../rule.js';
 import { entriesOf, memberAt, textOf, type Defect } from './input.js';
 
@@ -66,7 +66,7 @@ const spellings: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~
 /** One comparison. `numbers` with missing parts stand for a range: `[1, 26]` covers every 1.26, none at all every version. */
 function isMet(version: string, operator: string, numbers: readonly number[]): boolean {
   const holds = (comparison: VersionOperator, parts = 3): boolean => {
-    const result = compareVersions(version, comparison, numbers.slice(0, parts).join('.'));
+    const result = comparisonResult(version, comparison, numbers.slice(0, parts).join('.'));
     return result.ok && result.value;
   };
   if (numbers.length === 0) return !['!=', '<', '>'].includes(operator);

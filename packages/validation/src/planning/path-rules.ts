@@ -1,4 +1,4 @@
-import { compareVersions, isVersionLowerThan, skipsMinor, type CloudProfile } from '@gardener-inplace/api';
+import { comparisonResult, minorSkipResult, type CloudProfile } from '@gardener-inplace/api';
 import { isReachableFrom, runsKubelet, whyUnreachable, type ImageCatalog } from '../model/cloud-profile.js';
 import type { Expirable } from '../model/versions.js';
 
@@ -108,8 +108,8 @@ const holds = (result: { readonly ok: boolean; readonly value?: boolean }): bool
 /** What is wrong with a step to another Kubernetes version. */
 export function kubernetesBroken(from: string, to: string, { target, catalog, stageOf }: PathContext): readonly Broken[] {
   if (from === to) return [];
-  const lower = isVersionLowerThan(to, from);
-  const skip = skipsMinor(from, to);
+  const lower = comparisonResult(to, '<', from);
+  const skip = minorSkipResult(from, to);
   if (!lower.ok || !skip.ok) return [{ rule: 'V-SHOOT-13', detail: `${from} and ${to} cannot be compared` }];
   const offer = catalog.kubernetes.find(({ version }) => version === to);
   const broken: Broken[] = [];
@@ -136,7 +136,7 @@ export function imageBroken(
   if (from.name !== to.name) broken.push({ rule: 'V-SHOOT-07', detail: `image ${from.name} cannot become ${to.name} in place` });
   const offer = catalog.find(to.name, to.version);
   if (!offer) return [...broken, { rule: 'V-ADM-01', detail: `the CloudProfile has no version ${to.version} of image ${to.name}` }];
-  const lower = isVersionLowerThan(to.version, from.version);
+  const lower = comparisonResult(to.version, '<', from.version);
   if (!lower.ok) broken.push({ rule: 'V-SHOOT-16', detail: `image versions ${from.version} and ${to.version} cannot be compared` });
   const isBack = holds(lower);
   if (isBack) broken.push({ rule: 'V-SHOOT-15', detail: `the image cannot go back from ${from.version} to ${to.version}` });
@@ -165,7 +165,7 @@ export const isExpiredImage = ({ name, version }: PoolVersions['image'], { catal
 /** What is wrong with running two versions together. */
 export function togetherBroken({ kubernetes, image }: PoolVersions, { catalog, apiServers }: PathContext): readonly Broken[] {
   const offer = catalog.find(image.name, image.version);
-  const older = apiServers.find((server) => !holds(compareVersions(kubernetes, '<=', server)));
+  const older = apiServers.find((server) => !holds(comparisonResult(kubernetes, '<=', server)));
   const broken: Broken[] = [];
   if (offer && !runsKubelet(offer, kubernetes))
     broken.push({

@@ -125,12 +125,17 @@ export const orchestrationType: Rule<MachineDeploymentState> = {
   condition: 'Invalid unless orchestrationType is exactly Auto or Manual; in the GEP-0031 vocabulary auto and manual will do as well.',
   source: 'machine-controller-manager ValidateMachineDeployment',
   since: 'machine-controller-manager 0.58',
-  messages: { 'V-MD-03': 'must be Auto or Manual' },
+  messages: {
+    'V-MD-03': 'must be Auto or Manual',
+    'V-MD-03/vocabulary': 'must be Auto or Manual: {value} is the spelling of GEP-0031, which counts only if the option vocabulary is gep',
+  },
   check: ({ isInPlace, lacksSection, orchestrationType: given, settings }) => {
-    const known: readonly unknown[] = settings.vocabulary === 'gep' ? ['Auto', 'Manual', 'auto', 'manual'] : ['Auto', 'Manual'];
-    return isInPlace && !lacksSection && !known.includes(given)
-      ? [invalid(inPlacePath.child('orchestrationType'), given ?? '', { value: given ?? '' })]
-      : [];
+    const isOfProposal = given === 'auto' || given === 'manual';
+    const isKnown = given === 'Auto' || given === 'Manual' || (isOfProposal && settings.vocabulary === 'gep');
+    if (!isInPlace || lacksSection || isKnown) return [];
+    return [
+      invalid(inPlacePath.child('orchestrationType'), given ?? '', { value: given ?? '', ...(isOfProposal && { problem: 'vocabulary' }) }),
+    ];
   },
 };
 

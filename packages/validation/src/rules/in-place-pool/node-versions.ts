@@ -1,5 +1,5 @@
 // Whether a node may take the Kubernetes version of its InPlacePool. Each message is the cause, a semicolon, and what to do.
-import { orderVersions, parseVersion, skipsMinor } from '@gardener-inplace/api';
+import { orderVersions, parseVersion, minorSkipResult } from '@gardener-inplace/api';
 import { type Block, fieldPath, forbidden, type Params, type Rule } from '../../rule.js';
 
 /** The versions around one node. Suffixes of vendors, such as `+k3s1`, never count. */
@@ -62,7 +62,7 @@ export const noNodeMinorSkip: Rule<NodeVersions> = {
   decisive: true,
   messages: { 'V-POOL-11': '{version} would skip a minor version from {kubelet}; update to {next} first' },
   check(node) {
-    const skips = skipsMinor(node.kubelet ?? '', node.version);
+    const skips = minorSkipResult(node.kubelet ?? '', node.version);
     return skips.ok && !skips.value ? [] : refuse(node, { next: minorAfter(node.kubelet, 1) });
   },
 };

@@ -1,4 +1,4 @@
-import { compareVersions, parseVersion } from '@gardener-inplace/api';
+import { comparisonResult, parseVersion } from '@gardener-inplace/api';
 import {
   controlPlaneChange,
   isComparable,
@@ -108,8 +108,8 @@ const skewFindings = ({ version: controlPlane }: ShootView, { path, name, pinned
   const about = { pool: name, version: pinnedVersion, controlPlane };
   const limit = tooNew(pinnedVersion);
   if (limit === undefined) return [invalid(field, pinnedVersion, { problem: 'unparsable', ...about })];
-  const ahead = compareVersions(pinnedVersion, '>', controlPlane);
-  const behind = compareVersions(controlPlane, '>=', limit);
+  const ahead = comparisonResult(pinnedVersion, '>', controlPlane);
+  const behind = comparisonResult(controlPlane, '>=', limit);
   // A control plane at `1.x` is a range that a pool can be above, and no version that could be ahead of the pool.
   return [
     ...(ahead.ok && ahead.value ? [forbidden(field, pinnedVersion, { problem: 'ahead', ...about })] : []),

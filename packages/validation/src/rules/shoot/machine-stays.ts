@@ -1,4 +1,4 @@
-import { isVersionLowerThan } from '@gardener-inplace/api';
+import { comparisonResult } from '@gardener-inplace/api';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import { existingPairs, type ExistingPair, type ShootUpdate } from '../../model/shoot-update.js';
 import { isUnmanaged } from '../../model/shoot.js';
@@ -158,7 +158,7 @@ function unusualImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChang
 
 /** Undefined: the two cannot be compared. */
 const isImageDowngrade = ({ from, to }: ImageChange): boolean | undefined => {
-  const lower = isVersionLowerThan(to, from);
+  const lower = comparisonResult(to, '<', from);
   return lower.ok ? lower.value : undefined;
 };
 

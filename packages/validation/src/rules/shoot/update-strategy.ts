@@ -1,6 +1,7 @@
 import { parseVersion } from '@gardener-inplace/api';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import { existingPairs, type ExistingPair, type ShootState, type ShootUpdate } from '../../model/shoot-update.js';
+import { isForced } from '../../model/shoot.js';
 import { fieldPath, forbidden, invalid, notSupported, type Rule } from '../../rule.js';
 
 /** Every strategy a pool may name. */
@@ -165,6 +166,8 @@ export const pendingLockPoolVersion: Rule<ShootUpdate> = {
     }),
 };
 
+const ignoredForce = ({ shoot }: ShootUpdate) => (isForced(shoot.object, 'gep') ? { problem: 'vocabulary' } : {});
+
 /** A second change during an update would leave nodes in three different states. The whole pool is locked, including its size. */
 export const pendingLock: Rule<ShootUpdate> = {
   id: 'V-SHOOT-18',
@@ -178,6 +181,8 @@ export const pendingLock: Rule<ShootUpdate> = {
   messages: {
     'V-SHOOT-18':
       'pool {pool} is being updated in place, so neither the pool nor the Kubernetes version and kubelet settings it inherits can change: wait until it is done, or annotate the Shoot with gardener.cloud/operation=force-in-place-update',
+    'V-SHOOT-18/vocabulary':
+      'pool {pool} is being updated in place, and Gardener ignores the annotation shoot.gardener.cloud/force-in-place-update of GEP-0031: annotate the Shoot with gardener.cloud/operation=force-in-place-update, or set the option vocabulary to gep',
   },
   check: (update) =>
     lockedPairs(update)
@@ -188,5 +193,5 @@ export const pendingLock: Rule<ShootUpdate> = {
           !isSameVersion(before.version, pool.version) ||
           !semanticallyEqual(before.kubelet, pool.kubelet),
       )
-      .map(({ pool }) => forbidden(pool.path, undefined, { pool: pool.name })),
+      .map(({ pool }) => forbidden(pool.path, undefined, { pool: pool.name, ...ignoredForce(update) })),
 };

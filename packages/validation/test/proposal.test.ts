@@ -1,0 +1,61 @@
+// What a reader of GEP-0031 tries first.
+import type { CloudProfile, MachineDeployment, Shoot } from '@gardener-inplace/api';
+import { expect, it } from '@jest/globals';
+import { type FieldError, validateMachineDeployment, validateShootCreate, validateShootUpdate } from '../src/index.js';
+import { readable } from '../src/rules.js';
+
+const versions = [
+  { version: '3.0.0', inPlaceUpdateConfig: { supported: true, minVersionForUpdate: '2.0.0' } },
+  { version: '4.0.0', inPlaceUpdateConfig: { supported: false } },
+];
+const cloudProfile = {
+  spec: { kubernetes: { versions: [{ version: '1.35.4' }] }, machineImages: [{ name: 'os', versions }] },
+} as CloudProfile;
+
+function shootAt(version: unknown, more: Partial<Shoot> = {}): Shoot {
+  const machine = { type: 'metal', image: { name: 'os', version } };
+  const workers = [{ name: 'gpu', minimum: 1, maximum: 1, maxUnavailable: 1, updateStrategy: 'AutoInPlaceUpdate', machine }];
+  return { spec: { kubernetes: { version: '1.35.4' }, provider: { workers } }, ...more } as Shoot;
+}
+
+const rulesOf = (errors: readonly FieldError[]): readonly string[] => errors.map(({ rule }) => rule);
+
+it.each([
+  ['1.0.0', ['V-ADM-03']],
+  ['2.0.0', []],
+])('validateShootUpdate looks up an update from %s in a CloudProfile that it is given', (from, rules) => {
+  expect(rulesOf(validateShootUpdate(shootAt(from), shootAt('3.0.0'), { cloudProfile }))).toEqual(rules);
+  expect(validateShootUpdate(shootAt(from), shootAt('3.0.0'))).toEqual([]);
+});
+
+it.each([
+  ['4.0.0', ['V-ADM-02']],
+  ['3.0.0', []],
+])('validateShootCreate looks up %s in a CloudProfile that it is given', (version, rules) => {
+  expect(rulesOf(validateShootCreate(shootAt(version), { cloudProfile, featureGates: { InPlaceNodeUpdates: true } }))).toEqual(rules);
+});
+
+it('a field that cannot be read is reported once', () => {
+  const broken = shootAt(['3.0.0']);
+  const rules = rulesOf(validateShootUpdate(shootAt('2.0.0'), broken, { cloudProfile }));
+  expect(rules.filter((rule) => rule === readable.id)).toHaveLength(1);
+});
+
+it.each([
+  ['true', 'shipped', [true]],
+  ['false', 'shipped', [false]],
+  ['true', 'gep', []],
+] as const)("with the proposal's force annotation %s under %s, the lock names the vocabulary: %j", (force, vocabulary, named) => {
+  const metadata = { annotations: { 'shoot.gardener.cloud/force-in-place-update': force } };
+  const shoot = shootAt('3.0.0', { metadata, status: { pendingWorkersInPlaceUpdate: ['gpu'] } });
+  expect(validateShootUpdate(shootAt('2.0.0'), shoot, { vocabulary }).map(({ detail }) => detail.includes('vocabulary'))).toEqual(named);
+});
+
+it.each([
+  ['manual', true],
+  ['by hand', false],
+])('the error about the orchestration type %s names the vocabulary: %s', (orchestrationType, isNamed) => {
+  const deployment = { spec: { strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { orchestrationType } } } } as MachineDeployment;
+  const error = validateMachineDeployment(deployment).find(({ rule }) => rule === 'V-MD-03');
+  expect(error?.detail.includes('vocabulary')).toBe(isNamed);
+});
