@@ -34,7 +34,7 @@ export const floors = [
       rollout: ['node-state', 'api'],
       'state-machine': ['rollout', 'node-state'],
       validation: ['api'],
-      'worker-pool': ['validation', 'api'],
+      'worker-pool': ['validation', 'declared-features', 'api'],
     },
   },
   { title: 'floor 0: what the objects are', isPure: true, packages: { api: [] } },

@@ -111,6 +111,12 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
 
+  examples/custom-agent:
+    dependencies:
+      '@gardener-inplace/node-state':
+        specifier: workspace:^
+        version: link:../../packages/node-state
+
   examples/custom-controller:
     dependencies:
       '@gardener-inplace/controller':
@@ -404,7 +410,7 @@ importers:
         specifier: workspace:^
         version: link:../kube-runtime
       '@gardener-inplace/node-state':
-        specifier: workspace:*
+        specifier: workspace:^
         version: link:../node-state
       '@gardener-inplace/rollout':
         specifier: workspace:^
@@ -505,6 +511,9 @@ importers:
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
+      '@gardener-inplace/declared-features':
+        specifier: workspace:^
+        version: link:../declared-features
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../validation
@@ -708,6 +717,9 @@ importers:
 
   tests/suites:
     dependencies:
+      '@gardener-inplace-examples/custom-agent':
+        specifier: workspace:^
+        version: link:../../examples/custom-agent
       '@gardener-inplace-examples/custom-controller':
         specifier: workspace:^
         version: link:../../examples/custom-controller

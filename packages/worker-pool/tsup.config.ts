@@ -7,7 +7,7 @@ import { pure } from '../../tsup.base.ts';
 /** The license must accompany every copy of the library. */
 const license = readFileSync(join(createRequire(resolve('package.json')).resolve('@noble/hashes/sha2.js'), '../LICENSE'), 'utf8');
 
-const entry = ['src/index.ts', 'src/gardenlet.ts'];
+const entry = ['src/index.ts', 'src/gardenlet.ts', 'src/features.ts'];
 const esm = { ...pure, entry, format: 'esm', clean: ['dist/*.js', 'dist/*.js.map'] } as const;
 /** The hash library is ESM alone, which not everything that is CommonJS can require: jest can't. */
 const cjs = {

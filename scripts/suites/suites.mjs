@@ -81,7 +81,8 @@ export const suites = [
   {
     name: 'e2e',
     after: '`declared-features`, `admission`, `simulation`, chart',
-    command: 'npm run e2e -- declared-features manifests webhook-down drain prometheus monitoring chart helm-wait life --require',
+    command:
+      'npm run e2e -- declared-features manifests webhook-down drain shell-agent prometheus monitoring chart helm-wait life --require',
     needsConda: true,
     builds: [controlPlane],
   },

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { assignmentOf, attemptPatch, hostReportOf, readiness, resultPatch } from '@gardener-inplace/node-state/agent';
+import { assignmentOf, hostReportOf, mayStart, type Order, orderOf, orderView } from '@gardener-inplace/node-state/agent';
 import { type Kubelets, memoryHost } from '@gardener-inplace/simulation';
 
 /** The annotation of a Node that stands for the newest kernel in its /boot. One that ends with `-broken` does not boot. */
@@ -19,12 +19,15 @@ export async function runHost(name: string, client: KubeClient, kubelets: Kubele
   const metadata = { name, labels: { 'kubernetes.io/hostname': name }, annotations: { [installedKernel]: firstKernel } };
   kubelets.join({ metadata, status: { allocatable, capacity: allocatable } }, host);
   let running = firstKernel;
+  let order: Order | undefined;
   const patch = (body: object, subresource?: 'status') =>
     client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal, ...(subresource && { subresource }) });
+  /** An order is over when it has nothing left to write. */
+  const send = (body: object | undefined) => (body === undefined ? (order = undefined) : patch(body));
 
   async function act(node: Node, pools: readonly InPlacePool[]): Promise<unknown> {
     const installed = node.metadata?.annotations?.[installedKernel] ?? running;
-    const [{ revision, isClaimed }, { ready, result, vocabulary, target, attempt }] = [assignmentOf(node, pools), readiness(node)];
+    const { revision, isClaimed } = assignmentOf(node, pools);
     const [state, shown, { bootID }, now] = [
       installed === running ? 'up-to-date' : 'outdated',
       hostReportOf(node),
@@ -34,16 +37,16 @@ export async function runHost(name: string, client: KubeClient, kubelets: Kubele
     if (node.status?.nodeInfo?.kernelVersion !== running) return patch({ status: { nodeInfo: { kernelVersion: running } } }, 'status');
     if (revision !== undefined && (shown?.revision !== revision || shown.state !== state))
       return patch({ metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: now, agentLevel: 2 }) } } });
-    if (!ready || !isClaimed || result !== undefined) return undefined;
-    if (attempt === undefined || attempt.ended !== undefined || attempt.target !== target)
-      return patch(attemptPatch(node, { ...(target && { target }), bootID, started: now }));
-    if (attempt.bootID === bootID) {
+    if (isClaimed && mayStart(node)) order ??= orderOf(node, { now, bootID });
+    if (order === undefined) return undefined;
+    const { isRecorded, isWithdrawn, due, recordPatch, endPatch } = orderView(node, order);
+    if (!isRecorded) return send(recordPatch());
+    if (order.attempt.bootID === bootID && due === 'result' && !isWithdrawn) {
       await host.reboot({ milliseconds: 1500, signal });
       return (running = installed.endsWith('-broken') ? running : installed);
     }
     const message = `STILL_OUTDATED: after the update, upToDate: exit status 1, output: runs ${running} instead of ${installed}`;
-    const outcome = state === 'outdated' ? ({ result: 'failed', message } as const) : ({ result: 'successful' } as const);
-    return patch(resultPatch(node, vocabulary, { ...outcome, attempt: { ...attempt, ended: now } }));
+    return send(endPatch(now, state === 'outdated' ? message : undefined));
   }
 
   while (!signal.aborted) {

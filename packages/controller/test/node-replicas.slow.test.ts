@@ -1,5 +1,5 @@
 // Replicas of `runNodeRollout` with updates that take a quarter of an hour, amid outages, crashes and wrong clocks. Time is virtual.
-import { type Node, resources } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import {
   type Check,
@@ -268,6 +268,46 @@ describe('another replica', () => {
   });
 });
 
+it.each(['Updating', 'Ready'])('a pod that lands on a node that a stopped controller left %s is evicted before the call', async (left) => {
+  const first = await start('one', left === 'Ready' ? { update: undefined } : {});
+  await until(() => (left === 'Ready' ? phase() === left : flashes.length > 0));
+  void first.stop();
+  await pass(1);
+  const pod = { name: 'db-0', namespace: 'default' };
+  const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'db', uid: 'db', controller: true }];
+  cluster.store.put(resources.pods, { metadata: { ...pod, ownerReferences }, spec: { nodeName: 'a' }, status: { phase: 'Running' } });
+  flashes = [];
+  const next = await start('two', { flashMinutes: 0 });
+  await pass(0.3);
+  expect([summary(), cluster.store.get(resources.pods, pod)?.metadata?.deletionTimestamp]).toEqual([[], expect.any(String)]);
+  cluster.store.remove(resources.pods, pod);
+  await until(() => next.plan?.isComplete, 10);
+  expect([summary(), phase()]).toEqual([['two v2 finished'], 'Idle']);
+});
+
+it('a node whose pods cannot be listed before the call fails after the timeout', async () => {
+  cluster.onWrite(() => {
+    if (phase() === 'Ready') cluster.faults.add({ match: { verb: 'list', resource: 'pods' }, effect: { type: 'error', code: 403 } });
+  });
+  await start('one', { policy: { updateTimeout: '2m' } });
+  await pass(3);
+  expect([summary(), phase()]).toEqual([[], 'Failed']);
+});
+
+it('a success label does not return a node to service while its update runs', async () => {
+  const replica = await start('one', { flashMinutes: 3 });
+  await flashing();
+  const { metadata } = node();
+  cluster.store.put(resources.nodes, {
+    ...node(),
+    metadata: { ...metadata, labels: { ...metadata?.labels, [marks.updateResult]: 'successful' } },
+  });
+  await pass(2);
+  expect(node().spec?.unschedulable).toBe(true);
+  await until(() => replica.plan?.isComplete, 5);
+  expect([summary(), phase()]).toEqual([['one v2 finished'], 'Idle']);
+});
+
 async function dieInUpdate(deaths: number, policy: Replica['policy']): Promise<void> {
   for (let death = 1; death <= deaths; death += 1) {
     const replica = await start(`dies-${death}`, { policy, flashMinutes: 1, onFlash: () => replica.kill() });
@@ -397,14 +437,73 @@ describe('replicas with different targets', () => {
     return { older, newer };
   }
 
-  it.each([
-    ['has stopped', 'stop', 6],
-    ['has been silent for a whole timeout', 'kill', 25],
-  ] as const)('go back to the older one when the newer one %s', async (_, end, minutes) => {
-    const { newer } = await settled();
+  it.each(['stop', 'kill'] as const)('stay with the newer one after its %s, until the older one is started anew', async (end) => {
+    const { older, newer } = await settled({ policy: { updateTimeout: '2m' } });
     void newer[end]();
-    await until(() => reached() === 'v2', minutes);
-    expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'old v2 finished']);
+    await pass(10);
+    expect([reached(), older.warnings.length]).toEqual(['v3', 1]);
+    void older.stop();
+    await start('again', { flashMinutes: 0, policy: { updateTimeout: '2m' } });
+    await until(() => reached() === 'v2', end === 'stop' ? 0.5 : 3);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'again v2 finished']);
+  });
+
+  it.each(['stop', 'kill'] as const)('call a person after the %s of the newer one in its rollout', async (end) => {
+    const policy = { updateTimeout: '2m' };
+    const metrics = createMetrics({ program: 'test', version: '1', withProcess: false });
+    const older = await start('old', { flashMinutes: 0, policy, metrics });
+    await until(() => older.plan?.isComplete);
+    const newer = await start('new', { target: 'v3', policy });
+    await pass(1);
+    void newer[end]();
+    await pass(8);
+    expect(older.warnings.slice(1)).toEqual([expect.stringMatching(/v3 is gone.*start a replica with v3.*restart this one/)]);
+    expect(await metrics.text()).toContain('needs_person{pool="metal"} 1');
+    await start('next', { target: 'v3', flashMinutes: 0, policy });
+    await pass(4);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 aborted', 'next v3 finished']);
+    expect(await metrics.text()).not.toContain('needs_person{pool="metal"} 1');
+  });
+
+  it('stay with the newest one when one restarts that has never seen it', async () => {
+    for (const target of ['v2', 'v3', 'v4']) {
+      const replica = await start(target, { target, flashMinutes: 0 });
+      await until(() => replica.plan?.isComplete);
+      if (target !== 'v4') replica.kill();
+    }
+    await start('again', { flashMinutes: 0 });
+    await pass(3);
+    expect(flashes.map(({ target }) => target)).toEqual(['v2', 'v3', 'v4']);
+  });
+
+  it.each(['stops beside it', 'has lost its Lease'])('stay with the newer one after a restart, if a newer one %s', async (fault) => {
+    const { older, newer } = await settled();
+    older.kill();
+    await start('sibling', { target: 'v3' });
+    await pass(0.3);
+    if (fault === 'stops beside it') void newer.stop();
+    else cluster.store.remove(resources.leases, { namespace: 'kube-system', name: 'metal' });
+    await pass(fault === 'stops beside it' ? 0.01 : 1);
+    await start('again', { flashMinutes: 0 });
+    await pass(3);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished']);
+  });
+
+  it('call a person if the Lease is gone with the newer one', async () => {
+    const { older, newer } = await settled();
+    newer.kill();
+    cluster.store.remove(resources.leases, { namespace: 'kube-system', name: 'metal' });
+    await pass(3);
+    expect([reached(), older.plan?.poolStatus.needsPerson?.code]).toEqual(['v3', 'MANAGED_ELSEWHERE']);
+  });
+
+  it('let the one in charge go back without a wait', async () => {
+    let target = '';
+    for (target of ['v2', 'v3', 'v2']) {
+      if (flashes.length === 0) await start('one', { target: () => target, flashMinutes: 0 });
+      await pass(0.5);
+      expect(reached()).toBe(target);
+    }
   });
 
   it('stay with the newer one while it is cut off for less than the timeout', async () => {
@@ -416,15 +515,15 @@ describe('replicas with different targets', () => {
     expect(summary()).toEqual(['old v2 finished', 'new v3 finished']);
   });
 
-  it('stay with the newer one when the older one restarts, until the newer one stops', async () => {
+  it('stay with the newer one when the older one restarts, even after the newer one has stopped', async () => {
     const { older, newer } = await settled();
     older.kill();
     const again = await start('again', { flashMinutes: 0 });
     await pass(6);
     expect([reached(), again.warnings]).toEqual(['v3', [expect.stringContaining('this one stands by')]]);
     void newer.stop();
-    await until(() => again.plan?.isComplete, 6);
-    expect(summary()).toEqual(['old v2 finished', 'new v3 finished', 'again v2 finished']);
+    await pass(10);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished']);
   });
 
   it('back off while the question is refused', async () => {
@@ -449,13 +548,15 @@ describe('replicas with different targets', () => {
     cluster.onWrite(() => void targets.add(noted('nodes-target')));
     const endForNewer = cutOff('new');
     await until(() => noted('nodes-rival-target'));
-    const endForOlder = refuseWrites('old');
-    await until(() => older.warnings.some((text) => text.includes('no longer answers')));
+    older.kill();
+    const endForOlder = refuseWrites('again');
+    const again = await start('again', { policy: { updateTimeout: '2m' } });
+    await until(() => again.warnings.some((text) => text.includes('no longer answers')));
     endForNewer();
     await until(() => noted('nodes-rival-target') === undefined);
     endForOlder();
     await pass(10);
-    expect([[...targets], older.error, newer.error]).toEqual([['v3'], undefined, undefined]);
+    expect([[...targets], again.error, newer.error]).toEqual([['v3'], undefined, undefined]);
   });
 
   it('raise alerts only in the one in charge, and the other is ready again after an outage', async () => {

@@ -6,5 +6,5 @@ export { type HostReport, hostReportOf } from './node/host-report.js';
 export { poolView } from './node/pool-notes.js';
 export type { Staging, StagingReport } from './node/staging.js';
 export { type Assignment, assignmentOf } from './protocol/assignment.js';
-export type { Order } from './protocol/orders.js';
+export { mayStart, type Order, orderOf, orderView } from './protocol/orders.js';
 export { readiness, stagingOf } from './public/nodes.js';

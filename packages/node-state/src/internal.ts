@@ -49,15 +49,3 @@ export {
 } from './objects/shape.js';
 export { type Addressed, strategicPatch } from './objects/write.js';
 export { formatTarget, parseTarget, poolId, revisionOf, withoutConflicts } from './protocol/assignment.js';
-export {
-  changedNotes,
-  claimedAt,
-  dueAtEnd,
-  endPatch,
-  isStanding,
-  mayStart,
-  type Notes,
-  orderOf,
-  recordPatch,
-  showsAttempt,
-} from './protocol/orders.js';

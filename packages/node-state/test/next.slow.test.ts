@@ -76,11 +76,9 @@ describe.each(vocabularies)('transitionNode in the vocabulary %s', (vocabulary) 
           const possible = rows.filter(({ from }) => from === decodeNode(node()).phase);
           const { on, to } = possible[choice % possible.length]!;
           const next = send(on, on === 'attempt-started' ? {} : { target });
-          if (!next.ok) expect([on, next.error.help]).toEqual(['drained', expect.stringContaining('send run-over first')]);
-          else {
-            expect(to === 'Ready' ? ['Ready', 'Updating'] : [to]).toContain(next.phase);
-            expect(decodeNode(node())).toEqual(decodeNode(next.node));
-          }
+          if (!next.ok) throw new Error(next.error.detail);
+          expect(to === 'Ready' ? ['Ready', 'Updating'] : [to]).toContain(next.phase);
+          expect(decodeNode(node())).toEqual(decodeNode(next.node));
         }
       }),
       { numRuns: 200 },

@@ -1,6 +1,17 @@
 // Merge patches of the agent's annotations.
-import type { Node } from '@gardener-inplace/api';
-import type { Notes } from '@gardener-inplace/node-state/internal';
+import { marks, type Node } from '@gardener-inplace/api';
+import { stagingOf } from '@gardener-inplace/node-state/agent';
+
+export type Notes = Readonly<Record<string, string | null>>;
+
+/** The annotations that must change for the Node to show these, and this staging. A request to stage goes with what it was for. */
+export function changedNotes(node: Node, notes: Readonly<Record<string, string | undefined>>, staging?: { checksum: string }): Notes {
+  const found = node.metadata?.annotations ?? {};
+  const isRequestCurrent = staging !== undefined && stagingOf(node).request?.checksum === staging.checksum;
+  const request = isRequestCurrent ? found[marks.stagingRequest] : undefined;
+  const wanted = { ...notes, [marks.staging]: staging && JSON.stringify(staging), [marks.stagingRequest]: request };
+  return Object.fromEntries(Object.entries(wanted).flatMap(([key, value]) => (found[key] === value ? [] : [[key, value ?? null]])));
+}
 
 /** The same merge patch with more annotations and labels. */
 export function withNotes(body: object, notes: Notes, labels: Notes = {}): object {

@@ -60,4 +60,5 @@ export { forecastPool, type ForecastPoolOptions, type PoolForecast } from './pub
 export { rolloutHistory } from './public/history.js';
 export { type NamedPool, type PoolObjects, poolSnapshots } from './public/pool-snapshots.js';
 export { setAsideWrite } from './public/rollouts.js';
+export { retryWrite, selectWrite } from './public/steering.js';
 export type { Timeline, TimelineNode, TimelinePhase } from './public/timeline.js';

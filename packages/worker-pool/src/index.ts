@@ -13,8 +13,8 @@ export { diffOperatingSystemConfig, type OperatingSystemConfigChanges } from './
 export { collectFiles, diffFiles, type FileChanges } from './diff/files.js';
 export { needsEmptyNode, noFlags, type InPlaceFlags, type NodeFacts } from './diff/in-place-flags.js';
 export { compareKubeletConfig, type KubeletConfigChange, type KubeletConfiguration } from './diff/kubelet-config.js';
-export { isMinorUpdate } from './diff/kubelet-version.js';
-export { detectOsVersion, isSameOsVersion, runningOsVersionFor, type CompareOsVersions } from './diff/os-version.js';
+export { minorUpdateResult } from './diff/kubelet-version.js';
+export { detectOsVersion, osMatchResult, runningOsVersionFor, type CompareOsVersions } from './diff/os-version.js';
 export { rotationChanges, type RotationChanges } from './diff/rotation-changes.js';
 export { diffUnits, mergeUnits, type ChangedUnit, type DropInChanges, type UnitChanges, type UnitCommand } from './diff/units.js';
 export type { Credentials, HashItem, HashItemName } from './hash/hash-item.js';
@@ -34,3 +34,4 @@ export { normalizeOperations, operationsIn } from './operations.js';
 export { shareOf, shareOfBudget } from './zones.js';
 
 export * from './gardenlet.js';
+export { isMinorUpdate, isSameOsVersion } from './deprecated.js';

@@ -10,11 +10,11 @@ import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
+import { retryOf } from '../steering/decisions.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
-import { retryPatch } from '../steering/retry.js';
 
 /** Retries failed updates. Everything is checked before the first node is touched. */
 export async function execute(call: Call): Promise<void> {
@@ -27,7 +27,7 @@ export async function execute(call: Call): Promise<void> {
     const late = timedOutNodes(members, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
     const decide = (member: PoolMember) =>
-      retryPatch(call, timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
+      retryOf(call, timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member, nowOf(call));
     const patches = members.map(decide);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
     tellUnknowns(call, loaded);

@@ -11,11 +11,11 @@ import { indexMembers, type LoadedPools, membersOf, narrowPools } from '../pools
 import { tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
+import { selectionOf } from '../steering/decisions.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
-import { selectionPatch } from '../steering/selection.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
 /** Selects nodes of manual pools. Everything is checked before the first node is touched. */
@@ -29,7 +29,7 @@ export async function execute(call: Call): Promise<number> {
     const contested = contestedNodes(visible);
     const unclear = call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
     if (unclear !== undefined) throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
-    const decide = (member: PoolMember) => selectionPatch(call, member, nowOf(call), contested.has(member.name));
+    const decide = (member: PoolMember) => selectionOf(call, member, nowOf(call), contested.has(member.name));
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);

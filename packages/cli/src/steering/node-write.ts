@@ -1,6 +1,6 @@
 import { type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
-import type { NodePatch } from '@gardener-inplace/node-state/marks';
+import type { PatchWrite } from '@gardener-inplace/rollout';
 import type { Cluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
@@ -20,7 +20,7 @@ export async function writeNode(
   call: Call,
   cluster: Cluster,
   first: PoolMember,
-  decide: (member: PoolMember) => NodePatch | undefined,
+  decide: (member: PoolMember) => PatchWrite | undefined,
   dryRun: boolean,
 ): Promise<boolean> {
   for (let attempt = 1, member = first; ; attempt += 1) {
@@ -30,7 +30,7 @@ export async function writeNode(
       await cluster.target.patch<Node>(
         resources.nodes,
         { name: member.name },
-        { type: patch.subresource === 'status' ? 'strategic' : 'merge', body: patch.body },
+        { type: patch.type, body: patch.body },
         { ...cluster.options, subresource: patch.subresource, dryRun },
       );
       return true;

@@ -1,6 +1,6 @@
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { requireAccess } from '@gardener-inplace/kube-runtime';
-import type { NodePatch } from '@gardener-inplace/node-state/marks';
+import type { PatchWrite } from '@gardener-inplace/rollout';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Pause } from '../pools/pool.js';
 
@@ -9,7 +9,10 @@ import type { Pause } from '../pools/pool.js';
  *
  * @throws MissingAccessError naming verb and resource; KubeError where the server does not answer.
  */
-export async function requireNodeRights({ target, options }: Cluster, patches: readonly (NodePatch | undefined)[]): Promise<void> {
+export async function requireNodeRights(
+  { target, options }: Cluster,
+  patches: readonly (Pick<PatchWrite, 'subresource'> | undefined)[],
+): Promise<void> {
   const resources = new Set(
     patches.flatMap((patch) => (patch === undefined ? [] : [patch.subresource === 'status' ? 'nodes/status' : 'nodes'])),
   );

@@ -1,7 +1,7 @@
 import { isRecord, marks, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
 import { sameContent } from '@gardener-inplace/api/helpers';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
-import type { Gate, NodesPlan, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';
+import type { Gate, NodesOptions, NodesPlan, NodesSnapshot, PoolPolicy } from '@gardener-inplace/rollout';
 import { policySchema } from '@gardener-inplace/rollout/policy';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { ConductorOptions } from './conductor.js';
@@ -26,17 +26,22 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   readonly lease: { readonly namespace: string; readonly name: string };
   /**
    * What the nodes are to run, such as a version. A function is asked at least every 10 seconds. If replicas disagree, the target that was
-   * set last wins for as long as its replica runs.
+   * set last wins, and the other replicas stand by.
    */
   readonly target: string | (() => string);
   /**
    * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is called once per attempt, and again only after
-   * a stop, a crash or a retry. `signal` aborts at the policy's `updateTimeout` and when the rollout's own signal does, and for no other
-   * reason. Default: agents update the nodes.
+   * a stop, a crash or a retry, and a new drain. `signal` aborts at the policy's `updateTimeout` and when the rollout's own signal does, and
+   * for no other reason. Default: agents update the nodes.
    */
   readonly update?:
     | ((node: Node & N & { readonly metadata: { readonly name: string } }, target: string, signal: AbortSignal) => unknown)
     | undefined;
+  /**
+   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with `kubectl inplace select` or the label
+   * `node.machine.sapcloud.io/selected-for-update`. A function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
+   */
+  readonly updateStrategy?: NodesOptions['updateStrategy'] | (() => NonNullable<NodesOptions['updateStrategy']>);
   /** The limit and the rollout policy, such as `{ maxUnavailable: 2, window: 'Mon-Thu 22:00-04:00' }`. Default: one node at a time. */
   readonly policy?: PoolPolicy | undefined;
   /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
@@ -59,6 +64,7 @@ const optionNames = Object.keys({
   lease: true,
   target: true,
   update: true,
+  updateStrategy: true,
   policy: true,
   gates: true,
   isUpdated: true,
@@ -105,6 +111,7 @@ function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   const policy = isRecord(options['policy']) ? options['policy'] : {};
   const policyKeys = Object.keys(policySchema.properties);
   if (options['signal'] !== undefined && signal === undefined) yield '"signal" is not an option; pass it as the second argument.';
+  if (policy['updateStrategy'] !== undefined) yield '"updateStrategy" is not a key of the policy; write it beside "policy".';
   const stated = Object.entries(options).filter(([key, value]) => value !== undefined && !optionNames.includes(key));
   for (const [key, value] of stated) {
     const isDryRun = key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;

@@ -1,7 +1,15 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
-import { listed, nameOf } from '@gardener-inplace/api/helpers';
+import { annotationsOf, listed, nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
-import { type Blocker, type Gate, type NodesPlan, type NodesSnapshot, planNodes, type Write } from '@gardener-inplace/rollout';
+import {
+  type Blocker,
+  type Gate,
+  type NodesOptions,
+  type NodesPlan,
+  type NodesSnapshot,
+  planNodes,
+  type Write,
+} from '@gardener-inplace/rollout';
 import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
@@ -11,7 +19,7 @@ import { createCallbackGuard, refusingPromises } from './callbacks.js';
 import type { NodePoolKind } from './driver.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { hasLabels } from './reader.js';
-import { answeredAnnotation, createRivalTargets, rivalAnnotation, type RivalTargets, targetAnnotation } from './rival-targets.js';
+import { createRivalTargets, rivalAnnotation, type RivalTargets, targetAnnotation } from './rival-targets.js';
 import { runNodePool } from './run.js';
 import { startUpdates, type Update } from './updates.js';
 import { describeError, warnOnStandardError } from './warnings.js';
@@ -45,7 +53,7 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
   const onWarning = guard.withRejections(options.onWarning) ?? warnOnStandardError(lease.name, clock);
   const isFinal = options.isFinal && refusingPromises(options.isFinal);
   const stop = signal ?? new AbortController().signal;
-  const timeoutMilliseconds = resolvePolicy(options.policy ?? {}).updateTimeoutMilliseconds;
+  const { updateTimeoutMilliseconds: timeoutMilliseconds, drainPodSelector } = resolvePolicy(options.policy ?? {});
   const rivals = createRivalTargets(clock, timeoutMilliseconds, onWarning);
   const { isStandingBy } = rivals;
   function warnOfUpdate(text: string): void {
@@ -55,12 +63,12 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
       guard.fail(error);
     }
   }
-  const forUpdates = { client, lease, timeoutMilliseconds, clock, onWarning: warnOfUpdate, isStandingBy };
+  const forUpdates = { client, lease, timeoutMilliseconds, drainPodSelector, clock, onWarning: warnOfUpdate, isStandingBy };
   const updates = update && startUpdates({ ...forUpdates, update: update as Update }, stop);
 
   let lastAlarm: string | undefined;
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
-    if (plan.record !== snapshot.record) rivals.stored(snapshot.target);
+    if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
     updates?.follow(snapshot.nodes as readonly Node[]);
     for (const { detail, help } of plan.warnings) onWarning(`${detail}; ${help}`);
     const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
@@ -80,16 +88,17 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     throw error;
   } finally {
     await updates?.close();
-    if (rivals.hasRival()) await resign(options);
+    await resign(options, rivals.resignation());
     guard.end();
   }
   guard.signal.throwIfAborted();
   return plan;
 }
 
-/** Tells the replicas that stand by that this one has stopped. If that fails, they only wait longer. */
-async function resign({ client, lease: { namespace, name } }: NodeRolloutOptions): Promise<void> {
-  const body = { metadata: { annotations: { [answeredAnnotation]: null } } };
+/** Tells other replicas that this one has stopped. If that fails, they only wait longer. */
+async function resign({ client, lease: { namespace, name } }: NodeRolloutOptions, annotations: object | undefined): Promise<void> {
+  if (annotations === undefined) return;
+  const body = { metadata: { annotations } };
   const signal = AbortSignal.timeout(resignMilliseconds);
   await client.patch(resources.leases, { namespace, name }, { type: 'merge', body }, { signal }).catch(() => undefined);
 }
@@ -100,6 +109,7 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
   const settings = () => ({
     target: typeof options.target === 'function' ? options.target() : options.target,
     setAside: options.setAside?.(),
+    updateStrategy: strategyOf(options),
   });
   return {
     pool: address.name,
@@ -110,7 +120,7 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
     followsLeavers: true,
     standBy(lease) {
       const { target } = settings();
-      const next = rivals.decide(lease, target);
+      const next = rivals.decide(lease, target, annotationOf(lease, updatingAnnotation) !== undefined);
       if (next !== 'ask') return next === 'wait' ? [] : undefined;
       const question = leaseStep(address, lease, { annotations: { [rivalAnnotation]: target } });
       return [{ ...question, isRecord: false, onApplied: rivals.asked }];
@@ -122,16 +132,22 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
       const stored = { record: annotationOf(lease, recordAnnotation), pods: objects.pods };
       const steering = lease?.metadata?.annotations ?? {};
       const facts = { unwritable, evictions, answers, heartbeats, steering, replicas: await replicas(stored) };
-      const snapshot = { ...objects, ...stored, ...settings(), ...facts, nodes, otherNodes: [...others.values()] };
-      const { target } = snapshot;
+      const { updateStrategy, setAside, target: own } = settings();
+      const abandoned = rivals.abandonedTarget();
+      const target = abandoned ?? own;
+      const snapshot = { ...objects, ...stored, target, setAside, ...facts, nodes, otherNodes: [...others.values()] };
       const refusals: Refusals = new Map();
       const asked = {
         gates: gates.map((gate) => noting(gate, refusals)),
         isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
+        updateStrategy,
       };
       const found = planNodes(snapshot, policy, now, asked);
+      const reported = () => ({ isRunning: annotationOf(lease, updatingAnnotation) !== undefined });
+      if (abandoned !== undefined)
+        return { plan: asAbandoned(found, snapshot, own), snapshot, steps: [], requeueAt: Infinity, stored: reported };
       const explained = withGardenersNodes(withHelpForLabels(found, labels), matched.filter(isGardeners));
-      const plan = options.update === undefined ? explained : withoutDeadlines(explained);
+      const plan = options.update === undefined ? explained : forOwnUpdates(explained);
       // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
       const updating = isOver(plan.poolStatus) ? lease && null : awayAfter(plan).join();
       const annotations = {
@@ -150,11 +166,19 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
         snapshot,
         steps: [...(metadata === undefined ? [] : [leaseStep(address, lease, metadata)]), ...plan.decisions],
         requeueAt: now.getTime() + (plan.requeueAfter ?? Infinity),
-        stored: () => ({ isRunning: annotationOf(lease, updatingAnnotation) !== undefined }),
+        stored: reported,
       };
     },
     evictedWorkloads: (lease) => evictedWorkloads({ record: annotationOf(lease, recordAnnotation) }),
   };
+}
+
+/** A function that has lost its answer must not turn a manual pool into an automatic one. */
+function strategyOf({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
+  if (typeof updateStrategy !== 'function') return updateStrategy;
+  const answer: NodesOptions['updateStrategy'] = updateStrategy();
+  if (answer === undefined) throw new TypeError('runNodeRollout: "updateStrategy" must return AutoInPlaceUpdate or ManualInPlaceUpdate.');
+  return answer;
 }
 
 type Refusals = Map<string, NonNullable<ReturnType<Gate>>>;
@@ -183,12 +207,15 @@ function leaseStep(object: NodeRolloutOptions['lease'], lease: KubeObject | unde
 
 /**
  * The planner times an update from its ready mark, which another clock may have written, and which may be older than the call after an
- * outage or a crash. So the process that calls `update` keeps its deadline instead.
+ * outage or a crash. So the process that calls `update` keeps its deadline instead. It also records every attempt, so that a bare success
+ * label ends no update.
  */
-const withoutDeadlines = (plan: NodesPlan): NodesPlan => ({
+const forOwnUpdates = (plan: NodesPlan): NodesPlan => ({
   ...plan,
-  decisions: plan.decisions.filter(({ kind }) => kind !== 'fail-overdue'),
+  decisions: plan.decisions.filter(({ kind, writes }) => kind !== 'fail-overdue' && !writes.some(recordsAttempt)),
 });
+
+const recordsAttempt = (write: Write): boolean => write.verb === 'patch' && marks.attempt in annotationsOf(write.body);
 
 const isEmpty = ({ nodes, blocker }: NodesPlan): boolean => nodes.length === 0 && blocker?.code === 'NOTHING_TO_SELECT';
 
@@ -210,7 +237,17 @@ const isGardeners = ({ metadata }: Node): boolean => metadata?.labels?.[marks.po
 function withGardenersNodes(plan: NodesPlan, nodes: readonly Node[]): NodesPlan {
   if (nodes.length === 0 || (!plan.isComplete && plan.nodes.length > 0)) return plan;
   const cause = `Gardener updates ${listed(nodes.map(nameOf))}, as the label ${marks.pool} shows`;
-  const help = 'choose labels that match only nodes without a Machine';
+  return stoppedBy(plan, cause, 'choose labels that match only nodes without a Machine');
+}
+
+/** What a replica on standby reports once the one in charge is gone. It writes nothing, and calls no check or hook. */
+function asAbandoned(plan: NodesPlan, { target, record = plan.record }: NodesSnapshot, own: string): NodesPlan {
+  const cause = `the replica with the target ${target} is gone, and the Lease does not show its rollout as finished`;
+  const help = `start a replica with ${target} to finish it, or restart this one to return the pool to ${own}`;
+  return stoppedBy({ ...plan, record, decisions: [], calls: [], reliesOn: [], warnings: [] }, cause, help);
+}
+
+function stoppedBy(plan: NodesPlan, cause: string, help: string): NodesPlan {
   const blocker: Blocker = { code: 'MANAGED_ELSEWHERE', cause, help, detail: `${cause}; ${help}` };
   return { ...plan, isComplete: false, blocker, poolStatus: { ...plan.poolStatus, state: 'stopped', blocker, needsPerson: blocker } };
 }

@@ -1,6 +1,7 @@
 // While their Deployment rolls, replicas disagree about the target. The target that was set last wins: each replica writes its own to the
 // Lease once, and stands by if another replica replaces it. From time to time it then writes a question to the Lease, which the replica in
 // charge removes. If the question stays for too long, that replica is taken to be gone.
+// Waiting never brings a replaced target back. Only a process that is started anew does, and only if no other replica answers it.
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
@@ -12,46 +13,101 @@ export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
  */
 export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
 /**
- * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica answered. A process that starts with
- * this target is a replaced replica, so it stands by. The active replica removes the annotation when it stops.
+ * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica answered. It shows that a replaced
+ * replica exists. The active replica removes the annotation when it stops.
  */
-export const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
+const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
+/**
+ * Lease annotation, set by `runNodeRollout`. The last 20 targets that were replaced, separated by spaces. A process that starts with one of
+ * them first asks whether the active replica still runs.
+ */
+const replacedAnnotation = 'inplace.gardener.cloud/nodes-replaced-targets';
+/** Lease annotation, set by `runNodeRollout`. The target of an active replica that has stopped. Any other active replica removes it. */
+const stoppedAnnotation = 'inplace.gardener.cloud/nodes-stopped-target';
 
+type Changes = Readonly<Record<string, string | null>>;
+
+const mostReplaced = 20;
 /** The replica in charge reads the Lease every 10 seconds. */
 const answerMilliseconds = 60_000;
+/** After a replica has stopped, only another with the same target could answer. This is one more read of the Lease. */
+const afterStopMilliseconds = 9000;
 const shortestPauseMilliseconds = 15_000;
 const longestPauseMilliseconds = 4 * 60_000;
 
 interface Standby {
+  /** The target of the replica in charge, as last seen. */
+  rival: string;
   readonly silenceOf: ReturnType<typeof measureSilence>;
   pause: number;
   askAt: number;
-  /** The question is still in the Lease, and its time is up. */
-  isUnanswered: boolean;
+  hasAsked: boolean;
+  hasWarned: boolean;
 }
+
+function readLease(lease: KubeObject | undefined) {
+  const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
+  return {
+    stored: annotations[targetAnnotation],
+    question: annotations[rivalAnnotation],
+    answered: annotations[answeredAnnotation],
+    replaced: annotations[replacedAnnotation]?.split(' ') ?? [],
+    stopped: annotations[stoppedAnnotation],
+    resourceVersion,
+  };
+}
+
+type Found = ReturnType<typeof readLease>;
 
 /** @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent */
 export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilliseconds: number, onWarning: (text: string) => void) {
-  /** This replica's target, once the Lease has held it. */
+  /** This replica's target, once it has had its turn: the Lease has held it, or the replica in charge has answered it. */
   let stated: string | undefined;
   let standby: Standby | undefined;
-  let hasRival = false;
+  let isInCharge = true;
+  let abandoned: string | undefined;
+  let mayHaveRivals = false;
+  /** The replaced targets, for a Lease that has to be created again. */
+  let remembered: readonly string[] = [];
 
-  function beginStandby(stored: string, own: string): Standby {
-    onWarning(`another replica has changed the target from ${own} to ${stored}; this one stands by for as long as the other runs`);
-    return {
-      silenceOf: measureSilence(clock, answerMilliseconds),
-      pause: shortestPauseMilliseconds,
-      askAt: clock.monotonic(),
-      isUnanswered: false,
-    };
+  function beginStandby(rival: string): Standby {
+    const silenceOf = measureSilence(clock, answerMilliseconds);
+    return { rival, silenceOf, pause: shortestPauseMilliseconds, askAt: clock.monotonic(), hasAsked: false, hasWarned: false };
+  }
+
+  /** Whether this replica may plan for its target without asking. */
+  function mayPlan({ stored, answered, replaced }: Found, own: string): boolean {
+    if (stored === own) return true;
+    // Deleting the Lease does not bring a replaced target back.
+    if (stated === own) return stored === undefined && isInCharge;
+    const isNewTarget = !replaced.includes(own) && answered !== own;
+    return isNewTarget || stored === stated;
+  }
+
+  /** One that has answered, and has not said that it stopped, may only be cut off. Its nodes must not be updated twice for that. */
+  function patienceWith({ stored, answered, stopped }: Found, own: string): number {
+    if (stated !== own && stored === stopped) return afterStopMilliseconds;
+    return Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);
+  }
+
+  function warnOnce(waiting: Standby, own: string): void {
+    if (waiting.hasWarned) return;
+    waiting.hasWarned = true;
+    const next = stated === own ? `. To return to ${own}, stop the other replica and restart this one` : ', and waits for its answer';
+    onWarning(`another replica has changed the target from ${own} to ${waiting.rival}; this one stands by${next}`);
   }
 
   return {
-    isStandingBy: (): boolean => standby !== undefined && !standby.isUnanswered,
+    isStandingBy: (): boolean => !isInCharge,
 
-    /** Whether this replica is in charge while another stands by. */
-    hasRival: (): boolean => hasRival,
+    /** The target of a replica that is gone, and has left its rollout unfinished. */
+    abandonedTarget: (): string | undefined => abandoned,
+
+    /** What this replica changes in the Lease's annotations when it stops. */
+    resignation(): Changes | undefined {
+      if (!isInCharge || stated === undefined) return undefined;
+      return mayHaveRivals ? { [answeredAnnotation]: null, [stoppedAnnotation]: stated } : undefined;
+    },
 
     /** Notes that this replica has written its target. */
     stored: (own: string): void => void (stated = own),
@@ -59,44 +115,53 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
     /** Notes that the question is written. */
     asked(): void {
       if (standby === undefined) return;
+      standby.hasAsked = true;
       standby.askAt = clock.monotonic() + standby.pause;
       standby.pause = Math.min(2 * standby.pause, longestPauseMilliseconds);
     },
 
     /** What the replica in charge has to change in the Lease's annotations. Null removes one. */
-    annotationsFor(lease: KubeObject | undefined, own: string): Readonly<Record<string, string | null>> {
-      const { annotations = {} } = lease?.metadata ?? {};
-      const question = annotations[rivalAnnotation];
-      const answered = annotations[targetAnnotation] === own ? (question ?? annotations[answeredAnnotation]) : undefined;
+    annotationsFor(lease: KubeObject | undefined, own: string): Changes {
+      const { stored = own, question, answered, replaced, stopped } = readLease(lease);
+      const answer = stored === own ? (question ?? answered) : undefined;
+      const earlier = replaced.length > 0 ? replaced : remembered;
+      remembered = [...new Set([...earlier, stored])].filter((each) => each !== own).slice(-mostReplaced);
+      mayHaveRivals = remembered.length > 0 || answer !== undefined;
       return {
         ...(question !== undefined && { [rivalAnnotation]: null }),
-        ...(answered !== annotations[answeredAnnotation] && { [answeredAnnotation]: answered ?? null }),
+        ...(stopped !== undefined && { [stoppedAnnotation]: null }),
+        ...(answer !== answered && { [answeredAnnotation]: answer ?? null }),
+        ...(remembered.join(' ') !== replaced.join(' ') && { [replacedAnnotation]: remembered.join(' ') || null }),
       };
     },
 
-    /** What to do after reading the Lease. */
-    decide(lease: KubeObject | undefined, own: string): 'plan' | 'ask' | 'wait' {
-      const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
-      const stored = annotations[targetAnnotation];
-      if (stored === own) stated = own;
-      const answered = annotations[answeredAnnotation];
-      const hasAsked = annotations[rivalAnnotation] !== undefined;
-      hasRival = stored === own && (hasAsked || answered !== undefined);
-      if (answered === own) stated ??= own;
-      const mayReplace = stated !== own;
-      if (stored === undefined || stored === own || mayReplace) {
+    /** What to do after reading the Lease. With an `abandonedTarget`, the plan only reports. */
+    decide(lease: KubeObject | undefined, own: string, isUnfinished: boolean): 'plan' | 'ask' | 'wait' {
+      const found = readLease(lease);
+      const { stored, question, answered, resourceVersion } = found;
+      abandoned = undefined;
+      const hasAnswer = standby?.hasAsked === true && question === undefined && answered === own;
+      if (stored === own || hasAnswer) stated = own;
+      if (mayPlan(found, own)) {
         standby = undefined;
+        isInCharge = true;
         return 'plan';
       }
-      standby ??= beginStandby(stored, own);
-      // One that has answered, and has not said that it stopped, may only be cut off. Its nodes must not be updated twice for that.
-      const limit = Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);
-      const isUnanswered = hasAsked && standby.silenceOf(resourceVersion) >= limit;
-      if (isUnanswered && !standby.isUnanswered)
+      standby ??= beginStandby(stored ?? own);
+      standby.rival = stored ?? standby.rival;
+      // A replica in charge would create a missing Lease again, so that is a question too.
+      const isAwaited = question !== undefined || stored === undefined;
+      const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
+      const isGone = silence >= patienceWith(found, own);
+      const takesOver = isGone && stated !== own;
+      if (takesOver && !isInCharge && standby.hasWarned)
         onWarning(`the replica with the target ${stored} no longer answers; this one goes on with ${own}`);
-      standby.isUnanswered = isUnanswered;
-      if (isUnanswered) return 'plan';
-      return !hasAsked && clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
+      isInCharge = takesOver;
+      if (takesOver) return 'plan';
+      if (stated === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
+      if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.rival;
+      if (abandoned !== undefined) return 'plan';
+      return !isAwaited && clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
     },
   };
 }

@@ -40,7 +40,7 @@ interface Finding {
   readonly carried: Carried | undefined;
   /** The note is about the attempt that the Node shows. */
   readonly isSameAttempt: boolean;
-  /** How many processes have died in the update that the Node shows as running, if it is free. */
+  /** How many processes have died in the node's update, if it is free. */
   readonly deaths: number;
 }
 
@@ -132,7 +132,7 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
     },
 
     /**
-     * Returns a function that reads the node's note. It takes the start of the attempt that the Node shows as running, if any.
+     * Returns a function that reads the node's note. It takes the start of the Node's last attempt, and whether that shows as running.
      *
      * A silent process may have lost its connection and still be updating. It aborts its call at the timeout, so we wait at least as long.
      */
@@ -140,7 +140,8 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
       const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
       const silenceOf = measureSilence(clock, ownLimit);
       let silence = 0;
-      return async (started: string | undefined): Promise<Finding> => {
+      return async (last: string | undefined, isUpdating: boolean): Promise<Finding> => {
+        const started = isUpdating ? last : undefined;
         // A server may answer reads and refuse writes, so silence counts only while this process can write.
         if (silence >= 2 * renewalMilliseconds && clock.monotonic() - lastWrite >= renewalMilliseconds) await write([]);
         const unwritten = notes.get(node);
@@ -151,7 +152,9 @@ export function createSignsOfLife(client: KubeClient, lease: { readonly namespac
         silence = silenceOf(`${started} ${text}`);
         const limit = Math.max(ownLimit, note?.timeout ?? 0);
         const silenceLimit = !isOver && silence >= shortestSilenceMilliseconds ? limit : undefined;
-        const deaths = isOver || started === undefined ? 0 : (note?.deaths ?? 0) + 1;
+        // The count outlasts the drain between two calls.
+        const counted = last !== undefined && note?.stopped === last ? (note.deaths ?? 0) : 0;
+        const deaths = isOver || started === undefined ? counted : (note?.deaths ?? 0) + 1;
         return { isFree: isOver || silence >= limit, silenceLimit, carried: note?.carried, isSameAttempt, deaths };
       };
     },

@@ -1,15 +1,13 @@
 // Plays the agent for the option `update` of `runNodeRollout`. Whatever it decides on is read from the server, never from a cache.
 // A second call can ruin a machine and waiting cannot, so a call is repeated only after its process has stopped or fallen silent.
-import { randomInt } from 'node:crypto';
 import { formatDuration, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
-import { attemptPatch, type Order, readiness } from '@gardener-inplace/node-state/agent';
-import { endPatch, mayStart, showsAttempt } from '@gardener-inplace/node-state/internal';
-import { claimId } from '@gardener-inplace/node-state/marks';
+import { attemptPatch, type Order, orderView, readiness } from '@gardener-inplace/node-state/agent';
 import { find } from '../loop/live-nodes.js';
 import { mayPass } from '../loop/outage.js';
+import { drainAgainPatch, isDue, isStillDrained, orderFor } from './attempts.js';
 import { type Carried, createSignsOfLife } from './signs-of-life.js';
 import { measureSilence } from './silence.js';
 import { describeError, summarizeError } from './warnings.js';
@@ -21,6 +19,7 @@ interface UpdateOptions {
   readonly lease: { readonly namespace: string; readonly name: string };
   readonly update: Update;
   readonly timeoutMilliseconds: number;
+  readonly drainPodSelector: string | undefined;
   readonly clock: Clock;
   readonly onWarning: (text: string) => void;
   /** Whether a replica with another target is in charge. */
@@ -51,31 +50,8 @@ const hostOf = ({ status }: Node): string | undefined => (status?.nodeInfo as { 
 const durationText = (milliseconds: number): string => formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n);
 const never = new AbortController().signal;
 
-function isDue(node: Node): boolean {
-  const { phase, marks } = decodeNode(node);
-  return (phase === 'Ready' || phase === 'Updating') && marks.claim !== undefined && mayStart(node);
-}
-
-/**
- * The start of a new attempt: later than the claim and the last attempt, even if this clock is behind. Attempts are told apart by their
- * start, and two replicas may choose the same millisecond, so random digits follow.
- */
-function startOf(node: Node, now: number): string {
-  const { claim, attempt } = decodeNode(node).marks;
-  const time = Math.max(now, ...[claim?.since, attempt?.started].map((earlier) => Date.parse(earlier ?? '') + 1 || 0));
-  return new Date(time).toISOString().replace('Z', `${String(randomInt(1_000_000)).padStart(6, '0')}Z`);
-}
-
-/** A new attempt on a node that is due. */
-function orderFor(node: Node, now: number): Omit<Run, 'known' | 'deaths'> {
-  const claim = decodeNode(node).marks.claim!;
-  const { target } = claim;
-  const attempt = { target, bootID: node.status?.nodeInfo?.bootID || 'unknown', started: startOf(node, now) };
-  return { node, target, claim: claimId(claim), vocabulary: readiness(node).vocabulary, attempt };
-}
-
 export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
-  const { client, lease, update, timeoutMilliseconds, clock, onWarning, isStandingBy } = options;
+  const { client, lease, update, timeoutMilliseconds, drainPodSelector, clock, onWarning, isStandingBy } = options;
   const life = createSignsOfLife(client, { namespace: lease.namespace, name: `${lease.name}-updates` }, clock);
   const closing = new AbortController();
   const closed = new AbortController();
@@ -105,7 +81,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
   /** Waits until no other call is at work on the node. Of several replicas, the one whose patch is stored makes the attempt. */
   async function begin(name: string): Promise<Run | undefined> {
     const look = life.watch(name, timeoutMilliseconds, stop);
-    const timeWithoutLease = measureSilence(clock, timeoutMilliseconds);
+    const timeOfFailures = measureSilence(clock, timeoutMilliseconds);
     /** The last attempt whose patch may have been stored, even if no answer came. */
     let sent: Run | undefined;
     let isStored = false;
@@ -115,18 +91,18 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     async function tryOnce(): Promise<Run | 'wait' | undefined> {
       const node = await read(name, stop);
       if (node === undefined) return undefined;
-      const own = sent !== undefined && showsAttempt(node, sent) ? sent : undefined;
+      const own = sent !== undefined && orderView(node, sent).isRecorded ? sent : undefined;
       isStored ||= own !== undefined;
       if (!isDue(node)) return undefined;
       // Others count their wait from the note, and may have taken the node over before it was written.
-      if (isAnnounced) return own && { ...own, node };
-      if (own === undefined && isStandingBy()) return undefined;
+      if (own === undefined && (isAnnounced || isStandingBy())) return undefined;
       const { phase } = decodeNode(node);
       try {
+        if (own !== undefined && isAnnounced) return await ifDrained({ ...own, node });
         await (own === undefined ? life.prove() : life.announce(name, { timeout: timeoutMilliseconds, deaths: own.deaths }));
       } catch (error) {
         const isUntouched = own !== undefined || phase === 'Ready';
-        if (timeWithoutLease(phase) < timeoutMilliseconds || !isUntouched) throw error;
+        if (timeOfFailures(phase) < timeoutMilliseconds || !isUntouched) throw error;
         return fail(node, `the update cannot begin: ${summarizeError(error)}`);
       }
       isAnnounced = own !== undefined;
@@ -137,7 +113,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       const { phase, marks } = decodeNode(node);
       // Once the Node has changed, a patch that is still on its way conflicts.
       if (node.metadata?.resourceVersion !== sent?.node.metadata?.resourceVersion) sent = undefined;
-      const { isFree, silenceLimit, carried, isSameAttempt, deaths } = await look(phase === 'Updating' ? marks.attempt.started : undefined);
+      const { isFree, silenceLimit, carried, isSameAttempt, deaths } = await look(marks.attempt?.started, phase === 'Updating');
       if (silenceLimit !== undefined && !hasWarned)
         onWarning(
           `node/${name}: the process that updates it is silent; the update is repeated after ${durationText(silenceLimit)} of silence`,
@@ -149,10 +125,16 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
         life.note(name, { stopped: marks.attempt!.started });
         return undefined;
       }
-      const isKnown = carried?.target === marks.claim!.target && (isSameAttempt || isSuccessor(node, carried));
-      sent ??= { ...orderFor(node, clock.now()), known: isKnown ? carried : undefined, deaths };
+      const { target } = marks.claim!;
+      const isKnown = carried?.target === target && (isSameAttempt || isSuccessor(node, carried));
+      if (phase === 'Updating' && !isKnown) {
+        await patch(name, drainAgainPatch(node, marks.attempt, clock.now()));
+        if (deaths > 0) life.note(name, { stopped: marks.attempt.started, deaths });
+        return undefined;
+      }
+      sent ??= { ...orderFor(node, clock.now()), node, target, known: isKnown ? carried : undefined, deaths };
       const stored = await patch(name, attemptPatch(node, sent.attempt));
-      return showsAttempt(stored, sent) ? tryOnce() : 'wait';
+      return orderView(stored, sent).isRecorded ? tryOnce() : 'wait';
     }
 
     while (!isStopping()) {
@@ -164,6 +146,13 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     // If its patch was stored, other replicas need not wait for a call that was never made.
     if (sent !== undefined && (isStored || isStopping()))
       life.note(name, { stopped: sent.attempt.started, ...(sent.known && { carried: sent.known }) });
+    return undefined;
+  }
+
+  /** The last look before a call. A node that has pods again goes back to its drain. */
+  async function ifDrained(run: Run): Promise<Run | undefined> {
+    if (run.known !== undefined || (await isStillDrained(client, run.node, drainPodSelector, stop))) return run;
+    await patch(nameOf(run.node), drainAgainPatch(run.node, run.attempt, clock.now()));
     return undefined;
   }
 
@@ -182,7 +171,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
 
   async function recordTimeout(run: Run): Promise<void> {
     const node = await read(nameOf(run.node));
-    if (node !== undefined && showsAttempt(node, run)) await fail(node);
+    if (node !== undefined && orderView(node, run).isRecorded) await fail(node);
   }
 
   /** Resolves to false if the Node that was updated is gone, or has lost its marks. */
@@ -192,7 +181,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     const { attempt: shown } = readiness(node);
     // A result would return the node to service while the replica that took over is updating it.
     if (Date.parse(shown?.started ?? '') > Date.parse(run.attempt.started)) return true;
-    const body = endPatch(node, run, clock.now(), failure, (result) => result);
+    const body = orderView(node, run).endPatch(new Date(clock.now()), failure);
     if (body === undefined) return shown !== undefined;
     await patch(nameOf(node), body);
     return true;

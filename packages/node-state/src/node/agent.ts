@@ -6,7 +6,7 @@ import { countRetryRequests, hasRetryRequest, labelsOf, type Result } from './ma
 
 /** What an agent needs to know about its node. */
 export interface Readiness {
-  /** The node is drained and marked ready for the current claim, so the update may start. */
+  /** The node was marked ready for the current claim. It may have been uncordoned since, so ask `mayStart` before an update. */
   readonly ready: boolean;
   /** The vocabulary of the ready mark. Write the result in the same one. */
   readonly vocabulary: 'gep' | 'shipped';
@@ -19,10 +19,9 @@ export interface Readiness {
 }
 
 /**
- * Whether the agent may start, and for which claim. Reads either vocabulary.
+ * The ready mark, and the claim that it is for. Reads either vocabulary.
  *
  * @source GEP-0031 "Gardener Node Agent"
- * @example if (readiness(node).ready) await update();
  */
 export function readiness(node: Node): Readiness {
   const { phase, marks: found } = decodeNode(node);

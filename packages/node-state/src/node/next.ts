@@ -72,7 +72,6 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
 }
 
 function helpFor(event: NodeEvent, found: NodeMarks): string {
-  if (event === 'drained' && isRunOver(found)) return 'its last attempt has ended, so send run-over first';
   if (event === 'attempt-started') return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
   return 'remove the marks of the earlier update; decodeNode and lint show them';
 }
@@ -85,11 +84,21 @@ const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
   'result-removed': ['remove result', 'start over'],
 };
 
-function markPatches(node: Node, found: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
-  const effects = [...row.then, ...(userEffects[row.on] ?? [])];
+/** A claim orders one attempt. After a person has removed its result, the next ready mark needs a claim that is no older than its end. */
+function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
+  const { claim, attempt: { ended = now } = {} } = found;
+  if (claim === undefined || !isRunOver(found)) return undefined;
+  return { target: claim.target, since: Date.parse(ended) > Date.parse(now) ? ended : now };
+}
+
+function markPatches(node: Node, before: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
+  const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
+  const found = renewed === undefined ? before : { ...before, claim: renewed };
+  const effects: Effect[] = [...row.then, ...(userEffects[row.on] ?? [])];
+  if (renewed !== undefined) effects.push('claim');
   const values: EncodeContext = {
     ...context,
-    ...(effects.includes('claim') && { claim: claimOf(found, row.on, context) }),
+    ...(effects.includes('claim') && { claim: renewed ?? claimOf(found, row.on, context) }),
     keepsSelection: row.from === 'Selected' || row.on === 'result-removed',
   };
   const first = encodeEffects(node, found, effects, values);

@@ -1,8 +1,10 @@
-// The protocol for orders, in both modes of the node agent: may it start, record the attempt, deliver the result, show staging.
-import { marks, type Node } from '@gardener-inplace/api';
+// The rules that every agent follows: whether it may start, how it records its attempt, and whether its result still counts.
+import { type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { attemptPatch, isUnclaimed, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
-import { readiness, readMarks, stagingOf } from '../public/nodes.js';
+import { claimId } from '../node/marks.js';
+import { type ObjectInput, readableNode } from '../objects/read.js';
+import { readiness, readMarks } from '../public/nodes.js';
 
 /** The orchestrator's permission to update a drained node, and the attempt that answers it. */
 export interface Order {
@@ -11,57 +13,106 @@ export interface Order {
   readonly attempt: Attempt;
 }
 
-/** Every orchestrator cordons a node before it drains it. A node that someone has uncordoned since may have pods again. */
-export const mayStart = (node: Node): boolean => readiness(node).ready && readMarks(node).cordoned;
-
-export const claimedAt = (node: Node): number => Date.parse(readMarks(node).claim?.since ?? '') || 0;
-
-/** An attempt never predates its claim, even if this clock is behind. Otherwise its end would not use up the ready mark. */
-export function orderOf(node: Node, now: number, facts: { readonly bootID: string; readonly checksum?: string }): Order {
-  const { claim = '', vocabulary, target, attempt: last } = readiness(node);
-  const time = Math.max(now, claimedAt(node));
-  // Attempts are told apart by their start.
-  const started = new Date(time === Date.parse(last?.started ?? '') ? time + 1 : time).toISOString();
-  return { claim, vocabulary, attempt: { ...(target !== undefined && { target }), ...facts, started } };
+/**
+ * Whether an agent may change its machine now: the node is marked ready, is still cordoned, and shows no result yet. A node that someone
+ * has uncordoned since its drain may have pods again.
+ *
+ * @param options.despiteResult for an agent that remembers which orders it has answered. Under Gardener's own components, a result can stay
+ * on a node that gets a new order. Default: false.
+ * @example if (mayStart(node)) await update();
+ */
+export function mayStart(node: ObjectInput<Node>, options: { readonly despiteResult?: boolean } = {}): boolean {
+  const { cordoned, results } = readMarks(node);
+  const isUnanswered = results.length === 0 || options.despiteResult === true;
+  return readiness(node).ready && cordoned && isUnanswered;
 }
 
-export const showsAttempt = (node: Node, { attempt }: Order): boolean => readiness(node).attempt?.started === attempt.started;
+interface OrderOptions {
+  /** The current time. */
+  readonly now: string | Date;
+  /** The machine's present boot, as in `/proc/sys/kernel/random/boot_id`. Another value later on shows that it has rebooted. */
+  readonly bootID: string;
+  /** Checksum of the OperatingSystemConfig to apply. Default: none. */
+  readonly checksum?: string | undefined;
+  /** One to six random digits, if several processes may take the order. They keep two attempts of one millisecond apart. Default: none. */
+  readonly digits?: string | undefined;
+}
 
-/** The Node says that the update runs before anything changes. Undefined if the order was withdrawn first, which leaves no trace. */
-export const recordPatch = (node: Node, { claim, attempt }: Order): object | undefined =>
-  mayStart(node) && readiness(node).claim === claim ? attemptPatch(node, attempt) : undefined;
+/**
+ * Takes the order of a node on which `mayStart` holds. The result is plain JSON: store it where it survives a reboot, and pass it to
+ * `orderView`.
+ *
+ * @throws TypeError if an option is missing or invalid.
+ * @example const order = orderOf(node, { now: new Date(), bootID });
+ */
+export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
+  requireOptions('orderOf', options, ['now', 'bootID']);
+  const { bootID, checksum, digits = '' } = options;
+  if (typeof bootID !== 'string' || bootID === '') throw new TypeError('orderOf: "bootID" must be a non-empty string.');
+  if (!/^\d{0,6}$/.test(digits)) throw new TypeError('orderOf: "digits" must be at most six digits.');
+  const { claim = '', vocabulary, target, attempt: last } = readiness(node);
+  // This clock may be behind. An attempt that predates its claim would not use up the ready mark, and attempts are told apart by their start.
+  const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
+  const afterLast = Date.parse(last?.started ?? '') + 1 || 0;
+  const time = Math.max(Date.parse(requireTimestamp(options.now, 'orderOf: now')), claimedAt, afterLast);
+  const started = new Date(time).toISOString().replace('Z', `${digits}Z`);
+  const attempt = { ...(target !== undefined && { target }), ...(checksum !== undefined && { checksum }), bootID, started };
+  return { claim, vocabulary, attempt };
+}
 
-/** False once the node was given back or claimed anew. A missed deadline withdraws nothing, because a late success still counts. */
-export function isStanding(node: Node, order: Order): boolean {
+/** What a Node shows of one order. The patches are merge patches, and conflict if the Node has changed since it was read. */
+interface OrderView {
+  /** Whether the Node shows the order's attempt. Change nothing on the machine before it does. */
+  readonly isRecorded: boolean;
+  /** Whether the node was given back, claimed anew or uncordoned, so that it may have pods again. A missed deadline withdraws nothing. */
+  readonly isWithdrawn: boolean;
+  /** What is left to report. After the node was given back or claimed anew, a result would count for an update that has not run. */
+  readonly due: 'result' | 'end' | 'nothing';
+  /** Records the attempt. Undefined if the order was withdrawn first. */
+  readonly recordPatch: () => object | undefined;
+  /** Reports what is `due`: a success, or a failure with this message. Undefined if nothing is. */
+  readonly endPatch: (now: string | Date, failure?: string) => object | undefined;
+}
+
+/**
+ * Compares the Node as it is now with an order from `orderOf`, and makes the patches that begin and end its attempt.
+ *
+ * @example orderView(node, order).endPatch(new Date(), 'the machine fell back to its old OS')
+ */
+export function orderView(given: ObjectInput<Node>, order: Order): OrderView {
+  requireOptions('orderView: order', order, ['vocabulary', 'attempt']);
+  const node = readableNode(given);
+  const shown = readiness(node);
+  const isRecorded = shown.attempt?.started === order.attempt.started;
+  const isOpen = isStillAsked(node, order);
+
+  function whatIsDue(): OrderView['due'] {
+    if (isRecorded && shown.attempt?.ended !== undefined) return 'nothing';
+    if (isOpen) return 'result';
+    return isRecorded ? 'end' : 'nothing';
+  }
+
+  const due = whatIsDue();
+  const mayRecord = shown.claim === order.claim && mayStart(node, { despiteResult: true });
+  return {
+    isRecorded,
+    isWithdrawn: !isOpen || !readMarks(node).cordoned,
+    due,
+    recordPatch: () => (mayRecord ? attemptPatch(node, order.attempt) : undefined),
+    endPatch(now, failure) {
+      const end = Math.max(Date.parse(requireTimestamp(now, 'endPatch: now')), Date.parse(order.attempt.started) + 1);
+      const attempt = { ...order.attempt, ended: new Date(end).toISOString() };
+      if (due !== 'result') return due === 'end' ? attemptPatch(node, attempt) : undefined;
+      const result = failure === undefined ? ({ result: 'successful' } as const) : ({ result: 'failed', message: failure } as const);
+      return resultPatch(node, order.vocabulary, { ...result, attempt });
+    },
+  };
+}
+
+function isStillAsked(node: Node, order: Order): boolean {
   const { claim, ready, results, reason } = readMarks(node);
   if (isUnclaimed(order.claim)) return ready || results.length > 0 || reason === 'UpdateFailed';
-  const now = readiness(node);
-  return (claim !== undefined && `${claim.target}@${claim.since}` === order.claim) || (now.ready && now.claim === order.claim);
-}
-
-/** Without its order, a result would stay behind, or count for an update that has not run. Then only the attempt is ended. */
-export function dueAtEnd(node: Node, order: Order): 'result' | 'end' | 'nothing' {
-  const isShown = showsAttempt(node, order);
-  if (isShown && readiness(node).attempt?.ended !== undefined) return 'nothing';
-  return isStanding(node, order) ? 'result' : isShown ? 'end' : 'nothing';
-}
-
-/** Result and end of the attempt go in one patch, which `extend` adds to. Undefined if nothing is left to write. */
-export function endPatch(node: Node, order: Order, now: number, failure: string | undefined, extend: (body: object) => object) {
-  const due = dueAtEnd(node, order);
-  const attempt = { ...order.attempt, ended: new Date(Math.max(now, Date.parse(order.attempt.started) + 1)).toISOString() };
-  if (due !== 'result') return due === 'end' ? attemptPatch(node, attempt) : undefined;
-  const result = failure === undefined ? ({ result: 'successful' } as const) : ({ result: 'failed', message: failure } as const);
-  return extend(resultPatch(node, order.vocabulary, { ...result, attempt }));
-}
-
-export type Notes = Readonly<Record<string, string | null>>;
-
-/** The annotations that must change for the Node to show these, and this staging. A request to stage goes with what it was for. */
-export function changedNotes(node: Node, notes: Readonly<Record<string, string | undefined>>, staging?: { checksum: string }): Notes {
-  const found = node.metadata?.annotations ?? {};
-  const isRequestCurrent = staging !== undefined && stagingOf(node).request?.checksum === staging.checksum;
-  const request = isRequestCurrent ? found[marks.stagingRequest] : undefined;
-  const wanted = { ...notes, [marks.staging]: staging && JSON.stringify(staging), [marks.stagingRequest]: request };
-  return Object.fromEntries(Object.entries(wanted).flatMap(([key, value]) => (found[key] === value ? [] : [[key, value ?? null]])));
+  if (claim !== undefined && claimId(claim) === order.claim) return true;
+  const shown = readiness(node);
+  return shown.ready && shown.claim === order.claim;
 }

@@ -45,9 +45,9 @@ export const decodeNode = (node: ObjectInput<Node>): NarrowedState => decode.dec
 export const lint = (node: ObjectInput<Node>, leader?: Leader): readonly linter.Finding[] => linter.lint(readableNode(node), leader);
 
 /**
- * For a node agent: whether its node is drained and the update may start (GEP-0031, "Gardener Node Agent").
+ * For a node agent: its node's ready mark, target, attempt and result. `mayStart` says whether the update may start.
  *
- * @example if (readiness(node).ready) await update();
+ * @example if (mayStart(node)) await install(readiness(node).target);
  */
 export const readiness = (node: ObjectInput<Node>): agent.Readiness => agent.readiness(readableNode(node));
 

@@ -63,8 +63,8 @@ export function transitionNode(node: ObjectInput<Node>, event: 'retargeted', opt
 /** Your controller sends this when a Draining or Ready node turns out to run its target already. It is Succeeded without its agent. */
 export function transitionNode(node: ObjectInput<Node>, event: 'already-updated', options: TransitionNodeOptions): NodeTransition;
 /**
- * Your controller sends this when a node is Draining again after its attempt has ended, as after `result-removed`. It renews the claim, so
- * that `drained` can order a new attempt.
+ * Your controller sends this when a node is Draining again after its attempt has ended, as after `result-removed`. It renews the claim, and
+ * so dates the new drain. It is optional, because `drained` renews such a claim too.
  */
 export function transitionNode(node: ObjectInput<Node>, event: 'run-over', options: TransitionNodeOptions): NodeTransition;
 /** Your controller sends this when the agent has reported success for another target. The node is drained and updated again. */

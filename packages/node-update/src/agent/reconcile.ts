@@ -1,6 +1,5 @@
 import { inPlaceSpecOf, type OperatingSystemConfig } from '@gardener-inplace/api';
-import { readiness, type Readiness, type StagingReport } from '@gardener-inplace/node-state/agent';
-import { orderOf } from '@gardener-inplace/node-state/internal';
+import { orderOf, readiness, type Readiness, type StagingReport } from '@gardener-inplace/node-state/agent';
 import { scheduleChange } from '../decide/delay.js';
 import { decideNext, mustFinish, type Next } from '../decide/next.js';
 import { damagedState, writeJournal } from '../journal/journal-file.js';
@@ -121,7 +120,7 @@ async function start(
   const text = await textToApply(seen, ports);
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
-  const ordered = order && node && { order: orderOf(node, started, { checksum, bootID: await ports.host.bootID() }) };
+  const ordered = order && node && { order: orderOf(node, { now: new Date(started), checksum, bootID: await ports.host.bootID() }) };
   // Clear the reason that held back an earlier config. An ordered run clears it when it records its attempt.
   if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info({ checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined }, 'applying a config');

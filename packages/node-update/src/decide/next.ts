@@ -1,6 +1,5 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { readiness, type Readiness } from '@gardener-inplace/node-state/agent';
-import { mayStart } from '@gardener-inplace/node-state/internal';
+import { mayStart, readiness, type Readiness } from '@gardener-inplace/node-state/agent';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool';
 import type { Journal, Run } from '../journal/journal.js';
@@ -41,7 +40,8 @@ export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'n
 export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = false, plan }: Facts): Next {
   const { run } = journal;
   const order = node === undefined ? undefined : readiness(node);
-  const isAsked = isInPlace && node !== undefined && order !== undefined && mayStart(node) && !isAnswered(journal, node, order);
+  const isReady = node !== undefined && order !== undefined && mayStart(node, { despiteResult: true });
+  const isAsked = isInPlace && isReady && !isAnswered(journal, node, order);
   if (isAsked && run !== undefined && run.checksum === checksum && waitsForMirror(run) && order.result !== 'successful') {
     return { do: 'start', plan: { ...run.plan, flags: { ...noFlags, operatingSystem: isOtherOs } }, order };
   }

@@ -1,13 +1,10 @@
 // An update can take long, so both engines look at the Node again before a step that harms pods.
 import type { Node } from '@gardener-inplace/api';
-import type { Order } from '@gardener-inplace/node-state/agent';
-import { isStanding } from '@gardener-inplace/node-state/internal';
-import { readMarks } from '@gardener-inplace/node-state/marks';
+import { type Order, orderView } from '@gardener-inplace/node-state/agent';
 import type { Timeouts } from '../settings.js';
 
 /** Whether pods may have come since the drain. None is scheduled to a Node that does not exist, and a reboot may be what registers it. */
-export const isWithdrawn = (node: Node | undefined, order: Order): boolean =>
-  node !== undefined && !(isStanding(node, order) && readMarks(node).cordoned);
+export const isWithdrawn = (node: Node | undefined, order: Order): boolean => node !== undefined && orderView(node, order).isWithdrawn;
 
 export const withdrawnCause = 'the node was given back, uncordoned or registered again';
 

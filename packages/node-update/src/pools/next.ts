@@ -1,6 +1,15 @@
 import { marks, type Node } from '@gardener-inplace/api';
-import { type HostReport, hostReportOf, poolView, readiness, stagingOf, type StagingReport } from '@gardener-inplace/node-state/agent';
-import { claimedAt, mayStart, orderOf } from '@gardener-inplace/node-state/internal';
+import {
+  type HostReport,
+  hostReportOf,
+  mayStart,
+  orderOf,
+  poolView,
+  readiness,
+  stagingOf,
+  type StagingReport,
+} from '@gardener-inplace/node-state/agent';
+import { readMarks } from '@gardener-inplace/node-state/marks';
 import { stagingBackoff } from '../decide/staging.js';
 import { notesPatch } from '../notes.js';
 import { type Duty, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
@@ -61,8 +70,9 @@ const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
 function orderedRun({ journal, bootID, since, now }: PoolFacts, node: Node, work: Work): PoolRun | undefined {
   const { ready, result, target, attempt } = readiness(node);
   if (!ready || result !== undefined || target === undefined) return undefined;
-  const run = { work, order: orderOf(node, now, { bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
-  const isLost = attempt?.target === target && attempt.ended === undefined && Date.parse(attempt.started) >= claimedAt(node);
+  const run = { work, order: orderOf(node, { now: new Date(now), bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
+  const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
+  const isLost = attempt?.target === target && attempt.ended === undefined && Date.parse(attempt.started) >= claimedAt;
   if (isLost) return { ...run, order: { ...run.order, attempt }, step: 'report', failure: lostRun };
   if (!mayStart(node)) return undefined;
   const isLooping = journal.success?.revision === work.revision && journal.success.relapses > 1;

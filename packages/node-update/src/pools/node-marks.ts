@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { type HostReport, hostReportOf, poolView, type StagingReport } from '@gardener-inplace/node-state/agent';
-import { changedNotes, type Notes } from '@gardener-inplace/node-state/internal';
 import { claimId, readMarks } from '@gardener-inplace/node-state/marks';
+import { changedNotes, type Notes } from '../notes.js';
 import { agentLevel, hour, minute } from './work.js';
 
 /** What the Node is to show for one pool. */

@@ -1,7 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { readiness } from '@gardener-inplace/node-state/agent';
-import { dueAtEnd, endPatch, recordPatch, showsAttempt } from '@gardener-inplace/node-state/internal';
+import { orderView, readiness } from '@gardener-inplace/node-state/agent';
 import { isWithdrawn, readPatience, withdrawnCause } from '../decide/withdrawn.js';
 import { precondition, withNotes } from '../notes.js';
 import type { CommandResult } from '../ports.js';
@@ -52,7 +51,7 @@ const afterCut = (facts: PoolFacts, run: PoolRun): PoolAction =>
 export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, bootID, timeouts } = facts;
   const { step } = run;
-  const isOpen = isJudged(run) && (step !== 'report' || (node !== undefined && dueAtEnd(node, run.order) === 'result'));
+  const isOpen = isJudged(run) && (step !== 'report' || (node !== undefined && orderView(node, run.order).due === 'result'));
   // The next boot may fall back to the old system.
   if (isOpen && step === 'report' && run.bootID !== bootID) return goTo(facts, run, 'verify');
   if (isOpen && facts.isGoingDown === true && run.bootID === bootID) return awaitShutdown(facts, run);
@@ -122,8 +121,9 @@ function saysToAsk({ metadata }: Node): boolean {
 
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const asksToReboot = saysToAsk(node);
-  if (showsAttempt(node, run.order)) return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
-  const body = readiness(node).result === undefined ? recordPatch(node, run.order) : undefined;
+  const { isRecorded, recordPatch } = orderView(node, run.order);
+  if (isRecorded) return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
+  const body = readiness(node).result === undefined ? recordPatch() : undefined;
   return body === undefined ? save({ ...facts.journal, run: undefined }) : { do: 'patch', body };
 }
 
@@ -208,7 +208,8 @@ export function followCommand(facts: PoolFacts, { name, work, bootID, since }: C
 /** A success waits for the kubelet, and comes with the host's report. */
 function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const { order, report, failure } = run;
-  const silence = failure === undefined && dueAtEnd(node, order) === 'result' ? silenceOf(facts, run, node) : undefined;
+  const { due, endPatch } = orderView(node, order);
+  const silence = failure === undefined && due === 'result' ? silenceOf(facts, run, node) : undefined;
   if (silence !== undefined) {
     const { kubeletHealth = defaultTimeouts.kubeletHealth, poll } = facts.timeouts;
     if (facts.since - facts.kubelet!.since < kubeletHealth) return wait(poll);
@@ -219,7 +220,8 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
     );
   }
   const notes = failure === undefined ? reportNotes(node, [{ pool: poolOf(run.work), report }]) : {};
-  const body = endPatch(node, order, facts.now, failure, (result) => withNotes(result, notes));
+  const end = endPatch(new Date(facts.now), failure);
+  const body = end !== undefined && due === 'result' ? withNotes(end, notes) : end;
   return body === undefined ? finish(facts, run) : { do: 'patch', body };
 }
 

@@ -1,5 +1,5 @@
 import { inPlaceSpecOf, type Node } from '@gardener-inplace/api';
-import { isSameOsVersion } from '@gardener-inplace/worker-pool';
+import { osMatchResult } from '@gardener-inplace/worker-pool';
 import { monotonic } from '../monotonic.js';
 import { isInLine, isSameLine, versionIn } from '../plan/os-version.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
@@ -31,7 +31,7 @@ export async function untilNodeShows({ ports, settings, signal, config }: StepCo
 /** Nothing where either is not said, or can't be compared. */
 export function otherKubelet({ status }: Node, wanted: string): readonly string[] {
   const version = status?.nodeInfo?.kubeletVersion ?? '';
-  const same = isSameOsVersion(version, wanted);
+  const same = osMatchResult(version, wanted);
   return same.ok && !same.value ? [`kubelet ${version} instead of ${wanted}`] : [];
 }
 

@@ -1,7 +1,6 @@
 import { marks, type Node, type OperatingSystemConfig } from '@gardener-inplace/api';
 import type { StagingReport } from '@gardener-inplace/node-state/agent';
-import { changedNotes } from '@gardener-inplace/node-state/internal';
-import { notesPatch, withNotes } from '../notes.js';
+import { changedNotes, notesPatch, withNotes } from '../notes.js';
 import { kubernetesVersionOf, roleLabelsOf } from '../plan/gardener-agent.js';
 
 /** What the orchestrator and gardenlet wait for: the checksum, and the version of the kubelet. */

@@ -1,4 +1,4 @@
-import { recordPatch } from '@gardener-inplace/node-state/internal';
+import { orderView } from '@gardener-inplace/node-state/agent';
 import { withoutHeldBack } from './node-patch.js';
 import { done, type Step } from './step.js';
 
@@ -10,7 +10,7 @@ export const recordAttempt: Step = {
     const { order } = run();
     const node = await ports.api.getNode();
     if (order === undefined || node === undefined) return { is: 'pending' };
-    const body = recordPatch(node, order);
+    const body = orderView(node, order).recordPatch();
     if (body === undefined) return { is: 'withdrawn' };
     return (await ports.api.patchNode(withoutHeldBack(body, node))) === undefined ? { is: 'pending' } : done;
   },

@@ -1,5 +1,5 @@
 import { inPlaceSpecOf, marks } from '@gardener-inplace/api';
-import { endPatch } from '@gardener-inplace/node-state/internal';
+import { orderView } from '@gardener-inplace/node-state/agent';
 import { withNotes } from '../notes.js';
 import { untilHealthy } from './await-kubelet.js';
 import { untilNodeShows } from './await-node-status.js';
@@ -22,7 +22,9 @@ export const report: Step = {
     const { order, failure, checksum } = run();
     if (node === undefined || order === undefined) return { is: 'pending' };
     const extend = (body: object): object => (failure === undefined ? withApplied(body, checksum, config) : failurePatch(body, context));
-    const patch = endPatch(node, order, ports.clock.now(), failure && `${failure.code}: ${failure.detail}`, extend);
+    const { due, endPatch } = orderView(node, order);
+    const end = endPatch(new Date(ports.clock.now()), failure && `${failure.code}: ${failure.detail}`);
+    const patch = end !== undefined && due === 'result' ? extend(end) : end;
     return patch !== undefined && (await ports.api.patchNode(patch)) === undefined ? { is: 'pending' } : done;
   },
 };

@@ -106,7 +106,7 @@ export const blockerCodes = {
   BLOCKED: wait('a custom check of the controller refuses the node', 'resolve that to let the update start'),
   GARDENLET: wait('gardenlet updates the node itself'),
   SCALED_DOWN: wait('the node is being removed'),
-  MANAGED_ELSEWHERE: wait('Gardener updates the node, or the node is being removed'),
+  MANAGED_ELSEWHERE: wait('Gardener or a replica with another target updates the node, or the node is being removed'),
   PRESERVED: person("the node's machine failed and is kept for inspection", 'repair it'),
   FOREIGN_CORDON: person('someone else cordoned the node', 'uncordon it to let it be updated'),
   NOT_READY: wait('the node is not ready', 'check its kubelet'),

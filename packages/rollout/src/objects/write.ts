@@ -54,7 +54,7 @@ export interface Decision {
   readonly subject: string;
   /** The reason in words, for a log or an Event. */
   readonly why: string;
-  /** The requests to send, in order. `applyDecision` in `@gardener-inplace/controller` sends them. */
+  /** The requests to send, in order. `sendWrites` in `@gardener-inplace/controller` sends them. */
   readonly writes: readonly Write[];
   /** Nodes whose health the decision rests on. If they or their pods came from a cache, read them from the server and plan again. */
   readonly reliesOn?: readonly string[];

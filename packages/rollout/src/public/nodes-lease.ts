@@ -20,7 +20,7 @@ export interface LeasedPool extends Pick<NodesSnapshot, 'target' | 'record' | 's
   readonly nodes: readonly Input<Node>[];
   /** Of checks and hooks, a Lease holds only the names. It holds no comparator. */
   readonly policy: PoolPolicy;
-  /** The program's own gates and `isUpdated`. When read, they repeat the last answers. */
+  /** The program's options. When read, its gates and `isUpdated` repeat the last answers. */
   readonly options: NodesOptions;
   /** When read: why a plan may differ from the program's. The pool must then not count as complete. */
   readonly doubt?: string | undefined;
@@ -32,6 +32,7 @@ interface Description {
   readonly target: string;
   /** The program passes the Lease's annotations as `steering`. */
   readonly isSteered?: boolean;
+  readonly isManual?: boolean;
   /** Absent, like all that follows, if the description would not fit beside the record. */
   readonly policy?: object;
   readonly setAside?: LeasedPool['setAside'];
@@ -81,7 +82,8 @@ export function describeNodesLease(
     return { code, cause, help, until, nodes: same.map(([name]) => name) };
   });
   const answers = { asked: nodes && hashOf(nodes), outdated: outdated?.sort(), refusals };
-  const least = { labels, target, isSteered: pool.steering && true };
+  const isManual = options.updateStrategy === 'ManualInPlaceUpdate' || undefined;
+  const least = { labels, target, isSteered: pool.steering && true, isManual };
   const whole = JSON.stringify({ ...least, policy: statedPolicy(pool.policy), setAside, ...answers });
   // A character outside ASCII takes up to three bytes.
   const text = whole.replace(/[^ -~]/g, '...').length <= maximumBytes ? whole : JSON.stringify(least);
@@ -141,6 +143,7 @@ export function readNodesLease(
   const refused = new Map(refusals.flatMap(({ nodes: names, ...refusal }) => names.map((each) => [each, refusal] as const)));
   const options: NodesOptions = {
     gates: [(node) => refused.get(nameOf(node))],
+    updateStrategy: found.isManual === true ? 'ManualInPlaceUpdate' : undefined,
     isUpdated: isAnswered ? (node) => looksUpdated(node, target) && !outdated.includes(nameOf(node)) : undefined,
   };
   const doubt = [

@@ -4,8 +4,8 @@ import { kubeletConfigPath } from '../node-config/kubelet-files.js';
 import { all, fail, ok } from '../result.js';
 import { isAbsent, listOf } from '../values.js';
 import { compareKubeletConfig, type KubeletConfiguration } from './kubelet-config.js';
-import { isMinorUpdate } from './kubelet-version.js';
-import { isSameOsVersion } from './os-version.js';
+import { minorUpdateResult } from './kubelet-version.js';
+import { osMatchResult } from './os-version.js';
 import { rotationChanges } from './rotation-changes.js';
 
 /** The changes that need a drain, in the format that node agents store. */
@@ -30,7 +30,7 @@ export interface NodeFacts {
    * Default `report`, because no drain would be scheduled for such an update, and it would block all other changes.
    */
   readonly osDrift?: 'report' | 'update' | undefined;
-  /** See `isSameOsVersion`. */
+  /** See `osMatchResult`. */
   readonly exactOsVersion?: boolean | undefined;
 }
 
@@ -78,14 +78,14 @@ export function classify(
   const after = inPlaceSpecOf(desired).value;
   if (isAbsent(applied) || isAbsent(before) || isAbsent(after)) return ok({ flags: noFlags, osDrifted: false });
 
-  const isWanted = (version: string) => isSameOsVersion(version, after.operatingSystemVersion, { exact: facts.exactOsVersion });
+  const isWanted = (version: string) => osMatchResult(version, after.operatingSystemVersion, { exact: facts.exactOsVersion });
   // A pool whose machines Gardener does not manage names no version. Any running system will do.
   const running = !after.operatingSystemVersion
     ? ok(true)
-    : isSameOsVersion(facts.runningOsVersion, after.operatingSystemVersion, { exact: facts.exactOsVersion });
+    : osMatchResult(facts.runningOsVersion, after.operatingSystemVersion, { exact: facts.exactOsVersion });
   const previous = isWanted(before.operatingSystemVersion);
   const isNewWish = !(previous.ok && previous.value);
-  const minorVersion = isMinorUpdate(before.kubelet, after.kubelet);
+  const minorVersion = minorUpdateResult(before.kubelet, after.kubelet);
   const configurations = all([kubeletConfigOf(applied, facts), kubeletConfigOf(desired, facts)]);
   if (!running.ok) return running;
   if (!minorVersion.ok) return minorVersion;

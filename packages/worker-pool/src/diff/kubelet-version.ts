@@ -5,13 +5,13 @@ import { ok } from '../result.js';
  * Whether a kubelet update changes the minor version and so needs a drain. The major version is ignored.
  *
  * ```ts
- * isMinorUpdate('1.31.1', '1.31.9'); // { ok: true, value: false }
+ * minorUpdateResult('1.31.1', '1.31.9'); // { ok: true, value: false }
  * ```
  * Errors: a version that can't be parsed.
  *
  * @source gardener-node-agent, `CheckIfMinorVersionUpdate`
  */
-export function isMinorUpdate(from: string, to: string): Result<boolean> {
+export function minorUpdateResult(from: string, to: string): Result<boolean> {
   if (from === to) return ok(false);
   const [before, after] = [parseVersion(from), parseVersion(to)];
   if (!before.ok) return before;

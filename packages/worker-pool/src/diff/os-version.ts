@@ -1,5 +1,5 @@
 import {
-  compareVersions,
+  comparisonResult,
   inPlaceSpecOf,
   normalizeVersion,
   type Input,
@@ -50,7 +50,7 @@ export const runningOsVersionFor = (
   osRelease: string | null | undefined,
 ): Result<string | undefined> => (inPlaceSpecOf(desired).value === undefined ? ok(undefined) : detectOsVersion(osRelease));
 
-/** How strictly `isSameOsVersion` compares. */
+/** How strictly `osMatchResult` compares. */
 export interface CompareOsVersions {
   /**
    * Compare all version parts, and the suffix (`-102`) if both sides have one. Default false: a desired version with one or two parts
@@ -63,16 +63,16 @@ export interface CompareOsVersions {
  * Whether the running OS version is the desired one. A newer version does not match.
  *
  * ```ts
- * isSameOsVersion('1592.6.3', '1592.6'); // { ok: true, value: true }: 1592.6 is a release line
- * isSameOsVersion('1592.6.3', '1592.6', { exact: true }); // { ok: true, value: false }
+ * osMatchResult('1592.6.3', '1592.6'); // { ok: true, value: true }: 1592.6 is a release line
+ * osMatchResult('1592.6.3', '1592.6', { exact: true }); // { ok: true, value: false }
  * ```
  * Errors: `OS_VERSION_UNKNOWN` (no running version), `OS_VERSION_INCOMPARABLE`.
  *
  * @source gardener-node-agent, `IsOsVersionUpToDate`
  */
-export function isSameOsVersion(current: string | null | undefined, desired: string, options: CompareOsVersions = {}): Result<boolean> {
+export function osMatchResult(current: string | null | undefined, desired: string, options: CompareOsVersions = {}): Result<boolean> {
   if (typeof current !== 'string') return fail('OS_VERSION_UNKNOWN', current, 'the version of the running operating system is not known');
-  const answer = options?.exact ? isExactly(current, desired) : compareVersions(current, '=', desired);
+  const answer = options?.exact ? isExactly(current, desired) : comparisonResult(current, '=', desired);
   if (answer?.ok) return answer;
   return fail(
     'OS_VERSION_INCOMPARABLE',

@@ -1,5 +1,5 @@
 import {
-  compareVersions,
+  comparisonResult,
   inPlaceConfigOf,
   isInPlace,
   toPlain,
@@ -45,6 +45,6 @@ function isReachable(offered: MachineImageVersion, current: string): boolean {
   const { supported, minVersionForUpdate: minimum } = inPlaceConfigOf(offered).value ?? {};
   if (supported !== true) return false;
   if (offered.version === current) return true;
-  const accepts = isAbsent(minimum) ? undefined : compareVersions(minimum, '<=', current);
+  const accepts = isAbsent(minimum) ? undefined : comparisonResult(minimum, '<=', current);
   return accepts?.ok === true && accepts.value;
 }

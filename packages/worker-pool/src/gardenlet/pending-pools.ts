@@ -3,7 +3,7 @@ import {
   effectiveKubernetesVersion,
   isInPlace,
   isManualInPlace,
-  isUpdateForced,
+  forceReading,
   pendingWorkersOf,
   toPlain,
   writeForce,
@@ -126,7 +126,7 @@ const hasWorker = (shoot: Shoot): boolean => {
 /** In either spelling; an operation that permits nothing stays. @internal */
 export function withdrawForceWhenDone(shoot: Shoot, vocabulary: Vocabulary): Shoot {
   const isPending = pendingWorkersOf(shoot).value !== undefined;
-  return isPending || !isUpdateForced(shoot).value ? shoot : writeForce(shoot, false, vocabulary);
+  return isPending || !forceReading(shoot).value ? shoot : writeForce(shoot, false, vocabulary);
 }
 
 /**

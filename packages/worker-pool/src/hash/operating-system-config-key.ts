@@ -1,5 +1,5 @@
 import {
-  compareVersions,
+  comparisonResult,
   isInPlace,
   requireOptions,
   toPlain,
@@ -75,7 +75,7 @@ const item = (name: HashItem['name'], text: unknown): Result<readonly HashItem[]
 function nodeLocalDNSItems({ nodeLocalDNS, kubernetesVersion, kubeProxy }: OperatingSystemConfigKeyInput): Result<readonly HashItem[]> {
   if (!nodeLocalDNS) return ok([]);
   const isIPVS = kubeProxy?.mode === 'IPVS' && kubeProxy.enabled !== false;
-  return chain(compareVersions(kubernetesVersion, '<', '1.34'), (isOld) =>
+  return chain(comparisonResult(kubernetesVersion, '<', '1.34'), (isOld) =>
     isOld || isIPVS ? item('nodeLocalDNS', 'node-local-dns') : ok([]),
   );
 }

@@ -1,6 +1,6 @@
 import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { admitShoot, validateShootUpdate, type FieldError, type ValidationOptions } from '@gardener-inplace/validation';
+import { validateShootUpdate, type FieldError, type ValidationOptions } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { PlacedPool } from './hash-triggers.js';
@@ -52,10 +52,7 @@ export function shootImpact(
   const [old, changed] = [toPlain<Shoot>(stored), toPlain<Shoot>(wanted)];
   const { providerData, ...rules } = options ?? {};
   const shoot: Shoot = isAbsent(changed?.status) && !isAbsent(old?.status) ? { ...changed, status: old.status } : changed;
-  const errors = [
-    ...validateShootUpdate(old, shoot, rules),
-    ...(isAbsent(cloudProfile) ? [] : admitShoot({ operation: 'update', old, shoot, cloudProfile }, rules)),
-  ];
+  const errors = validateShootUpdate(old, shoot, isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile });
   return impactOf(old, shoot, errors, providerData);
 }
 

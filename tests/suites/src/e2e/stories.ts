@@ -10,6 +10,7 @@ import { webhookDown } from './manifests/webhook-down.js';
 import { monitoring } from './prometheus/monitoring.js';
 import { prometheusChecks } from './prometheus/suite.js';
 import { realNode } from './real-node/suite.js';
+import { shellAgent } from './shell-agent.js';
 import { lifeChecks } from './simulation/life/life.js';
 import { rolloutChecks } from './simulation/rollout/rollout.js';
 import { virtualMachines } from './vm/suite.js';
@@ -20,6 +21,7 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'manifests', story: manifests, minutes: 20 },
   { name: 'webhook-down', story: webhookDown, minutes: 20 },
   { name: 'drain', story: drain, minutes: 20 },
+  { name: 'shell-agent', story: shellAgent, minutes: 20 },
   { name: 'prometheus', story: prometheusChecks, minutes: 20 },
   { name: 'monitoring', story: monitoring, minutes: 20 },
   { name: 'chart', story: chartChecks, minutes: 20 },

@@ -30,6 +30,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
   const { namespace, name, target, record, setAside, steering, options, lease } = source;
   const { pods = [], budgets = [], volumes, replicas, shootInfo, resourceSlices } = objects;
   const nodes = source.nodes as readonly Node[];
+  const isAuto = options.updateStrategy !== 'ManualInPlaceUpdate';
   const stored = { target, record, setAside, steering };
   const snapshot = { nodes, otherNodes: objects.nodes, pods, budgets, volumes, replicas, shootInfo, resourceSlices, ...stored };
   const planWith = (policy: PoolPolicy, now: string) => planNodes(snapshot, ifGiven(policy) ?? source.policy, now, options);
@@ -47,22 +48,23 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     const doubt = doubtAbout(source, objects.nodes);
     const absence = source.lapsed && absenceOf(source.lapsed);
     const own = reportOfPlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
-    const [away, limit] = [alone.members.filter((each) => each.away).length, (ifGiven(policy) ?? source.policy).maxUnavailable ?? 1];
+    const away = alone.members.filter((each) => each.away).length;
+    const limit = isAuto ? ((ifGiven(policy) ?? source.policy).maxUnavailable ?? 1) : '';
     return {
       ...{ report: { ...own, isComplete: own.isComplete && doubt === undefined }, doubt, target },
       ...{ absence, unseenProgram: 'its program' },
       moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
-      ...{ total: own.nodes.length, away, limit, limitLines: [`limit: ${limit}; unavailable: ${away}`], cells: {} },
+      ...{ total: own.nodes.length, away, limit, limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${away}`], cells: {} },
     };
   }
 
   const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
   const pool: Pool = {
-    ...{ name, kind: 'lease', namespace, isAuto: true, mayBeConducted: false, report },
+    ...{ name, kind: 'lease', namespace, isAuto, mayBeConducted: false, report },
     members: () =>
       nodes.map((node) => {
         const state = decodeNode(node);
-        return { ...state, name: nameOf(node), pool, node, isAuto: true, target: state.marks.claim?.target, drainPolicy };
+        return { ...state, name: nameOf(node), pool, node, isAuto, target: state.marks.claim?.target, drainPolicy };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
     history(policy, now) {

@@ -14,13 +14,14 @@ import { recordUnreadable } from '../../objects/reasons.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
 import { limitOfPolicy, useOfLimit } from '../../core/gates/limit.js';
-import type { NodeFacts, RolloutNode } from '../../core/node.js';
+import type { NodeFacts } from '../../core/node.js';
 import { hasSlot, removalOfLeaving, withUpdateState } from '../../core/observe/nodes.js';
 import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
 import { formatRecord, type PoolRecord, progressByHand, slotsOf, wholeRecordOf } from '../../core/record/record.js';
 import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
-import type { Success, UpdateDriver } from '../../core/steps/driver.js';
+import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Budget, Pool } from '../../core/types.js';
+import { callerAnswer, judgeSuccess } from './success.js';
 import type { Leavers } from './summary.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
@@ -74,7 +75,7 @@ export function parseNodesRecord(stored: string): NodesRecord | undefined {
 
 /** What an InPlacePool knows beyond the snapshot of `planNodes`. */
 export interface Overlay {
-  readonly pool: Pick<Pool, 'id' | 'isAuto' | 'isPaused'>;
+  readonly pool: Pick<Pool, 'id' | 'isPaused'>;
   readonly driver: Partial<UpdateDriver>;
   /** The node without what belongs to other pools. */
   readonly stateOf: (node: Node) => NodeState & { readonly node: Node };
@@ -122,7 +123,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     // Two pools may begin at the same time, but not with the same node.
     id: record?.id ?? (nodes[0] && `${nodes[0].name}@${now}`),
     size: nodes.length,
-    isAuto: true,
+    isAuto: !isManual(options),
     isPaused: snapshot.steering?.[marks.paused] === 'true',
     record,
     slots,
@@ -168,7 +169,9 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     ...overlay?.driver,
   };
   const leftWaiting = others.flatMap((node) => (isOurCandidate(overlay?.pool.id ?? record?.id, node) ? { node, ...decodeNode(node) } : []));
-  return { rollout: createRollout(pool, driver, policy, now), record, left: [...left, ...leftWaiting] };
+  // The agents of an InPlacePool name their target, and `isUpdated` knows more than a label.
+  const takesBareSuccess = overlay === undefined && options.isUpdated === undefined;
+  return { rollout: createRollout(pool, driver, policy, now), record, takesBareSuccess, left: [...left, ...leftWaiting] };
 }
 
 export type NodesRollout = ReturnType<typeof rolloutOfNodes>;
@@ -184,17 +187,11 @@ function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {
   return claim !== undefined && (claim.target === slot?.target || claim.target === record?.templateHash);
 }
 
+const isManual = ({ updateStrategy }: NodesOptions): boolean => updateStrategy === 'ManualInPlaceUpdate';
+
 const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Failed';
 
 const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.annotations?.[marks.reachedTarget];
-
-/** Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node would be drained. */
-function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
-  if (isUpdated === undefined) return undefined;
-  const answer: unknown = isUpdated(node) ?? false;
-  if (typeof answer !== 'boolean') throw new TypeError('planNodes: "isUpdated" must return a boolean, and must not be async.');
-  return answer;
-}
 
 function rolloutNodeOf(
   { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
@@ -215,7 +212,7 @@ function rolloutNodeOf(
     phase,
     target,
     isUpdated: !hasToReport && (callerAnswer(node, options) ?? isNoted),
-    selection: 'ours',
+    selection: isManual(options) ? 'by-person' : 'ours',
     isOverdue: false,
     isPaused: false,
     isLeaving: false,
@@ -238,17 +235,4 @@ function limitOf({ nodes, size, slots, setAside }: Pool, policy: PoolPolicy, lef
     available: countOf(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
     selected: countOf(nodes, ({ name }) => slots.has(name) && !isAside(name)) + leaving,
   });
-}
-
-/** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
-function judgeSuccess({ node, target, marks: { attempt, claim, ready } }: RolloutNode, options: NodesOptions): Success {
-  const claimed = claim?.target ?? target!;
-  const isReported = attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
-  if (isReported && attempt.target !== undefined && attempt.target !== claimed) return { is: 'for another target' };
-  // Not by its time: the agent's clock may be behind.
-  const isNamed = attempt?.ended !== undefined && attempt.target === claimed;
-  if (claimed !== target) return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
-  if (callerAnswer(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
-  // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.
-  return { is: isNamed || ready ? 'unconfirmed' : 'for another target' };
 }

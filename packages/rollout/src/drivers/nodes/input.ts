@@ -48,7 +48,8 @@ const isName = (value: unknown): boolean => typeof value === 'string' && value !
 function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
   const { target, record, nodes, pods, budgets, otherNodes = [] } = snapshot;
   yield* nearMisses(snapshot, optionalFields, 'field');
-  for (const option of ['gates', 'isUpdated']) if (option in snapshot) yield `"${option}" belongs in the options, the fourth argument`;
+  for (const option of ['gates', 'isUpdated', 'updateStrategy'])
+    if (option in snapshot) yield `"${option}" belongs in the options, the fourth argument`;
   if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) yield '"target" must be 1 to 200 ASCII characters without spaces';
   if (record !== undefined && typeof record !== 'string') yield '"record" must be the string of the last plan';
   for (const [field, list] of Object.entries({ nodes, pods, budgets, otherNodes })) {
@@ -62,8 +63,14 @@ function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
   }
 }
 
-function* optionMistakes({ gates = [], isUpdated, ...unknown }: NodesOptions): Generator<string> {
+function* optionMistakes({ gates = [], isUpdated, updateStrategy, ...unknown }: NodesOptions): Generator<string> {
   if (!Array.isArray(gates) || gates.some((gate) => typeof gate !== 'function')) yield '"gates" must be an array of functions';
   if (isUpdated !== undefined && typeof isUpdated !== 'function') yield '"isUpdated" must be a function';
-  for (const key of Object.keys(unknown)) yield `"${key}" is not an option; the options are gates and isUpdated`;
+  yield* strategyMistakes(updateStrategy);
+  for (const key of Object.keys(unknown)) yield `"${key}" is not an option; the options are gates, isUpdated and updateStrategy`;
+}
+
+export function* strategyMistakes(updateStrategy: string | undefined): Generator<string> {
+  if (![undefined, 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'].includes(updateStrategy))
+    yield '"updateStrategy" must be AutoInPlaceUpdate or ManualInPlaceUpdate';
 }

@@ -22,7 +22,8 @@ import { planGivenUp, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
 import { requireValidInput } from './input.js';
-import { type Leavers, type Summary, summaryOf } from './summary.js';
+import { confirmBareSuccess } from './success.js';
+import { type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
 /** Lets the compiler find the caller's type for a Node. */
@@ -69,11 +70,12 @@ export function planNodes(snapshot: NodesSnapshot, policy: PoolPolicy, time: str
  * @param ofPool for the record of an InPlacePool
  */
 export function planOf(
-  { rollout, record, left }: NodesRollout,
+  found: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
   summary: Summary,
   ofPool?: Pick<NodesRecord, 'completed' | 'queued'>,
 ) {
+  const { rollout, record, left } = found;
   const { now } = rollout;
   const { unreadable } = rollout.driver;
   const { selection } = summary;
@@ -98,7 +100,7 @@ export function planOf(
       rollout.isAuto,
     );
   const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
-  const decisions = unreadable === undefined ? decisionsOf(rollout, selection, left) : [];
+  const decisions = unreadable === undefined ? decisionsOf(found, selection) : [];
   return {
     record: unreadable === undefined ? next : snapshot.record!,
     decisions,
@@ -132,7 +134,7 @@ function rejoinings(rollout: UpdateContext): readonly Decision[] {
   });
 }
 
-function decisionsOf(rollout: UpdateContext, { closing, grants, progress }: Selection, left: Leavers): readonly Decision[] {
+function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closing, grants, progress }: Selection): readonly Decision[] {
   return compatible(rollout, [
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
@@ -142,6 +144,7 @@ function decisionsOf(rollout: UpdateContext, { closing, grants, progress }: Sele
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planGivenUp(rollout),
+    ...decideEach(takesBareSuccess ? rollout.nodes : [], (each) => confirmBareSuccess(each, rollout.now)),
     ...planUpdates(rollout),
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
     ...planReleases(rollout),

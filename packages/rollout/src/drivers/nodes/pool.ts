@@ -185,7 +185,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
   const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;
   const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
-  const isAuto = pool.spec.orchestrationType !== 'Manual';
+  const updateStrategy = pool.spec.orchestrationType === 'Manual' ? 'ManualInPlaceUpdate' : 'AutoInPlaceUpdate';
   const isPaused = pool.spec.paused === true;
   // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
   // control plane node, or of one that is in their way.
@@ -211,7 +211,6 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return {
       ...each,
       ...((useOf(each.name) ?? 'canary') !== 'canary' && { isLent: true, isAvailable: false, isWorking: false }),
-      selection: isAuto ? 'ours' : 'by-person',
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? target : undefined,
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
@@ -227,9 +226,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     { ...facts, ...stored, nodes: members, otherNodes: all, setAside: Object.fromEntries(setAside) },
     resolvePolicy(policy ?? defaults),
     now,
-    { gates: [gate] },
+    { gates: [gate], updateStrategy },
     {
-      pool: { id: poolId(name), isAuto, isPaused },
+      pool: { id: poolId(name), isPaused },
       driver: {
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },

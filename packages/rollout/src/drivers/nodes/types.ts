@@ -60,6 +60,11 @@ export interface NodesOptions<N = unknown> {
    * has noted the target on the node, so that a node which joins the pool is updated once.
    */
   readonly isUpdated?: ((node: Node & N) => boolean) | undefined;
+  /**
+   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with the label `node.machine.sapcloud.io/selected-for-update`. It
+   * may change between plans, and updates that have begun go on. Default: `AutoInPlaceUpdate`.
+   */
+  readonly updateStrategy?: 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' | undefined;
 }
 
 /** What to do next in a pool of nodes without Machines, and why. */

@@ -129,7 +129,7 @@ export class Pool {
     return isComplete ? 'complete' : blocker?.code;
   }
 
-  private send(write: Write): boolean {
+  send(write: Write): boolean {
     if (write.verb === 'evict' && this.isProtected) return true;
     const isDone = this.server.perform(write, this.now());
     if (isDone && write.resource.kind === 'Pod') this.evicted.push(`${write.verb} ${write.object.name}`);

@@ -158,11 +158,6 @@ describe('a failed update', () => {
     expect(pool.event('a', 'update-succeeded', 'v1').settle(1).inPhase('Failed')).toEqual(['a']);
     expect(pool.reached()).toEqual([undefined, undefined]);
   });
-
-  it('does not take a success that names no target', () => {
-    const pool = new Pool('ab').settle().patch('a', { metadata: { labels: { [marks.updateResult]: 'successful' } } });
-    expect([pool.settle(1).away(), pool.blockerOf('a')?.code]).toEqual(['a', 'UNCONFIRMED']);
-  });
 });
 
 describe("the pool's blocker, when no node is left to start,", () => {

@@ -1,0 +1,79 @@
+// The declared features that the nodes of a pool lose through a change of their Shoot's kubelet settings.
+import { effectiveKubelet, effectiveKubernetesVersion, requireOptions, type Shoot, type ShootWorker } from '@gardener-inplace/api';
+import { defaultGates, discover, type Feature, isMechanismOn, registryFor, releaseOf } from '@gardener-inplace/declared-features';
+import type { PoolImpact, ShootReview } from './index.js';
+
+/** A feature that the nodes of a pool declare before the change, and not after it. */
+export interface LostFeature {
+  readonly name: string;
+  /** Whether the kubelets restart without a drain and reject their running pods that need the feature. */
+  readonly endsRunningPods: boolean;
+  /** What follows for pods, in words. */
+  readonly detail: string;
+}
+
+/**
+ * The declared features (KEP-5328) that the nodes of one pool lose through a change, as `kubectl inplace impact` shows them.
+ *
+ * @param review the result of `reviewShoot`
+ * @param pool one of the `pools` of its `impact()`
+ * @example review.impact().pools.flatMap((pool) => lostFeaturesOf(review, pool))
+ */
+export function lostFeaturesOf(review: ShootReview, pool: PoolImpact): readonly LostFeature[] {
+  requireOptions('lostFeaturesOf: review', review, ['impact']);
+  requireOptions('lostFeaturesOf: pool', pool, ['triggers']);
+  const before = kubeletOf(review.old, pool.pool);
+  const after = kubeletOf(review.shoot, pool.pool);
+  return before && after ? lostBetween(before, after, pool) : [];
+}
+
+interface Kubelet {
+  /** The features that its version knows. */
+  readonly known: readonly Feature[];
+  readonly declared: readonly string[];
+  /** Whether it compares pods with its features when it admits them. */
+  readonly isChecking: boolean;
+}
+
+/** Undefined if the Shoot has no such pool. A Shoot that failed its checks may have any shape. */
+function kubeletOf(shoot: Shoot | undefined, poolName: string): Kubelet | undefined {
+  const workers: unknown = shoot?.spec?.provider?.workers;
+  const pools: readonly (ShootWorker | null)[] = Array.isArray(workers) ? workers : [];
+  const pool = pools.find((each) => each?.name === poolName);
+  if (!shoot || !pool) return undefined;
+  const version = effectiveKubernetesVersion(shoot, pool);
+  const release = releaseOf(version);
+  const settings = effectiveKubelet(shoot, pool);
+  const featureGates = { ...defaultGates(release), ...settings?.featureGates };
+  const registry = registryFor(version);
+  const configuration = {
+    featureGates,
+    // A Shoot does not say what the container runtime can do, so every feature that depends on it may be in use.
+    runtimeFeatures: Object.fromEntries(
+      registry.features.flatMap(({ requirements }) => Object.entries(requirements.runtimeFeatures ?? {})),
+    ),
+    cpuManagerPolicy: settings?.cpuManagerPolicy ?? 'none',
+  };
+  const isChecking = isMechanismOn(release, featureGates);
+  return { known: registry.features, declared: isChecking ? discover(configuration, registry) : [], isChecking };
+}
+
+/** No pod needs a feature that the new version of Kubernetes has dropped. */
+function lostBetween(before: Kubelet, after: Kubelet, { triggers }: PoolImpact): readonly LostFeature[] {
+  // These two replace machines without a new node config, so the old machines get the change meanwhile.
+  const isUndrained = triggers.every(({ item }) => item === 'rollout' || item === 'providerData');
+  return after.known
+    .filter(({ name }) => before.declared.includes(name) && !after.declared.includes(name))
+    .map((feature) => {
+      const endsRunningPods = isUndrained && after.isChecking && feature.isNeededToRun !== undefined;
+      return { name: feature.name, endsRunningPods, detail: endsRunningPods ? podsAreEnded : consequenceOf(feature) };
+    });
+}
+
+const podsAreEnded = 'the kubelets restart without a drain, and end the running pods that need it';
+
+function consequenceOf(feature: Feature): string {
+  if (feature.isNeededToRun !== undefined) return 'pods that need it can no longer be scheduled on this pool';
+  if (feature.isNeededToUpdate !== undefined) return 'changes to running pods that need it are refused';
+  return 'running pods stay, but other components stop using it on these nodes';
+}
