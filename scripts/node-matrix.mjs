@@ -1,14 +1,29 @@
-// Runs all tests of jest on each supported version of Node but this one.
+// Runs all tests of jest on each supported version of Node but this one, and a user's programs on each major of client-node.
+import { tryClientNode } from './packages/client-node.mjs';
 import { installNode, otherNodes } from './packages/nodes.mjs';
+import { pack } from './packages/pack.mjs';
 import { since } from './stages/duration.mjs';
 import { jest } from './stages/jest.mjs';
 
 if (process.argv.length > 2) {
-  console.log(`Usage: npm run check -- node-matrix\n\nRuns all tests of jest on Node ${otherNodes.join(', ')}.`);
+  console.log(
+    `Usage: npm run check -- node-matrix\n\nTries client-node 1 and 2, and runs all tests of jest on Node ${otherNodes.join(', ')}.`,
+  );
   process.exit(process.argv[2] === '--help' ? 0 : 1);
 }
 
 const sum = { passed: 0, failed: 0, skipped: 0 };
+const packed = await pack();
+for (const major of [undefined, '1', '2']) {
+  console.log(`[${since()}] a project ${major === undefined ? 'without client-node' : `with client-node ${major}`}`);
+  try {
+    await tryClientNode(packed, major === '2' ? await installNode(otherNodes.at(-1)) : process.execPath, major);
+    sum.passed += 1;
+  } catch (error) {
+    console.log(error.message);
+    sum.failed += 1;
+  }
+}
 for (const version of otherNodes.toReversed()) {
   console.log(`[${since()}] Node ${version}`);
   const counts = await jest(['--silent'], { node: await installNode(version) });

@@ -7,12 +7,12 @@ import { mixes } from './mixed-pools.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
 import { mixWith, previousReleases, rollBackTo } from './rollback.mjs';
 import { createSandbox, support } from './sandbox.mjs';
-import { clientNode2, jest, oldestTypeScript, vite, vitest } from './toolchains.mjs';
+import { jest, oldestTypeScript, vite, vitest } from './toolchains.mjs';
 
 const usage = `Usage: npm run check -- release [--all] [--only TEXT] [--keep]
 
 Releases a copy of the working tree to temporary registries on loopback, and tries the result as a user.
-  --all   also try pnpm, yarn, Vite, jest, vitest, the oldest TypeScript and client-node 2; run this before a release
+  --all   also try pnpm, yarn, Vite, jest, vitest and the oldest TypeScript; run this before a release
   --only  run the steps with this text in their title, and those that they build on
   --keep  keep the temporary folder`;
 
@@ -25,7 +25,6 @@ const extraSteps = [
   { title: 'jest', run: jest },
   { title: 'vitest', run: vitest },
   { title: `TypeScript ${support.oldestTypeScript}`, run: oldestTypeScript },
-  { title: 'client-node 2', run: clientNode2 },
 ];
 
 const stepWith = (revision, title, run) => ({

@@ -1,7 +1,7 @@
 // What `--all` adds: the published packages in the bundlers, test runners and compilers that users have.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { published } from '../packages/pack.mjs';
 import { pure } from '../packages/type-check-consumers.mjs';
@@ -37,11 +37,11 @@ export const vite = async (sandbox) => {
 };
 
 /** Defines `roundTrip`, which stores a node in a test cluster and reads its name back. */
-const roundTrip = (load, kubeconfig = 'cluster.kubeconfig()') => `
+const roundTrip = (load) => `
 const roundTrip = async () => {
   const { resources } = await ${load}('${scope}/api');
   const cluster = await (await ${load}('${scope}/test-cluster')).startTestCluster();
-  const client = await (await ${load}('${scope}/kube-runtime')).createKubeClient({ kubeconfig: ${kubeconfig}, userAgent: 'user/1.0' });
+  const client = await (await ${load}('${scope}/kube-runtime')).createKubeClient({ kubeconfig: cluster.kubeconfig(), userAgent: 'user/1.0' });
   try {
     await client.create(resources.nodes, { metadata: { name: 'node-1' } });
     return (await client.list(resources.nodes)).items[0].metadata.name;
@@ -74,49 +74,13 @@ export const vitest = async (sandbox) => {
 /** @param {Sandbox} sandbox */
 export const oldestTypeScript = async (sandbox) => {
   const source = `${reexports(published())}
-    import { compareVersions } from '${scope}/api';
+    import { comparisonResult } from '${scope}/api';
     // @ts-expect-error: this line would compile if the types had turned into any
-    export const wrong: number = compareVersions('1.0', '<', '2.0');`;
+    export const wrong: number = comparisonResult('1.0', '<', '2.0');`;
   const project = sandbox.project('with-typescript', { 'esm.mts': source, 'cjs.cts': source });
   // Newer types of Node need a newer compiler themselves.
   await install(project, published(), `typescript@${support.oldestTypeScript}`, '@types/node@20.11.30');
   const tsc = (...args) => runTool(project, 'tsc', '--strict', '--noEmit', '--target', 'es2022', '--types', 'node', ...args);
   await tsc('--module', 'node16', 'esm.mts', 'cjs.cts');
   await tsc('--module', 'esnext', '--moduleResolution', 'bundler', 'esm.mts');
-};
-
-/**
- * The override of docs/reference/support.md leaves a single copy of client-node, and a kubeconfig with an auth provider works through it.
- * The controllers that the tests run with client-node 1 compile and run with it too.
- * @param {Sandbox} sandbox
- */
-export const clientNode2 = async (sandbox) => {
-  const name = '@kubernetes/client-node';
-  const project = sandbox.project('with-client-node', {
-    'package.json': { private: true, type: 'module', dependencies: { [name]: '^2.0.0' }, overrides: { [name]: `$${name}` } },
-    'main.js': `import { writeFileSync } from 'node:fs';
-      import { parse } from 'yaml';
-      const withProvider = (text) => {
-        const config = parse(text);
-        writeFileSync('token', 'rehearsal');
-        config.users[0].user = { 'auth-provider': { name: 'tokenFile', config: { tokenFile: 'token' } } };
-        return JSON.stringify(config, null, 2);
-      };
-      ${roundTrip('import', 'withProvider(cluster.kubeconfig())')}
-      console.log(await roundTrip());`,
-    'own-controller.ts': readFileSync(new URL('../../tests/conformance/test/clients/own-controller.ts', import.meta.url), 'utf8'),
-    'control.js': `import { conduct, createMachine, inNewCluster } from './own-controller.js';
-      console.log(...(await inNewCluster(conduct)), ...(await inNewCluster(createMachine)));`,
-  });
-  const node = `node-${process.platform}-${process.arch}`;
-  await install(project, published(), 'yaml', 'typescript@5', `${node}@${support.node.at(-1)}`);
-  const copies = JSON.parse(await runIn(project, ['npm', 'query', `[name="${name}"]`]));
-  assert.deepEqual(
-    copies.map(({ version }) => version.split('.')[0]),
-    ['2'],
-  );
-  const run = (file) => runIn(project, [join(project, 'node_modules', node, 'bin/node'), file]);
-  assert.equal(await run('main.js'), 'node-1\n');
-  await runTool(project, 'tsc', '--strict', '--skipLibCheck', '--target', 'es2022', '--module', 'node16', 'own-controller.ts');
-  assert.equal(await run('control.js'), 'gpu-1 metal string\n');
 };

@@ -93,7 +93,7 @@ async function closedAddress() {
 
 async function install() {
   isAway = true;
-  if ((installs += 1) === 1) throw new Error('no answer from the BMC');
+  if ((installs += 1) <= 2) throw new Error('no answer from the BMC');
 }
 
 await assert.rejects(updateNode(name, 'v2', install), /no answer from the BMC/);
@@ -109,11 +109,14 @@ for (const { body } of transitionNode(failed, 'retry-requested', { now: new Date
     setHeaderOptions('Content-Type', PatchStrategy.StrategicMergePatch),
   );
 }
+await assert.rejects(updateNode(name, 'v2', install), /no answer from the BMC/);
+// The other way to retry.
+await patchNode.call(core, { name, body: { metadata: { labels: { 'node.machine.sapcloud.io/update-result': null } } } }, merge());
 await updateNode(name, 'v2', install);
 // It has the target now, so this does nothing.
 await updateNode(name, 'v2', install);
 
 const updated = await core.readNode({ name });
 const { phase, marks } = decodeNode(updated);
-assert.deepEqual([phase, marks.cordoned, marks.ready, lint(updated), installs], ['Idle', false, false, [], 2]);
+assert.deepEqual([phase, marks.cordoned, marks.ready, lint(updated), installs], ['Idle', false, false, [], 3]);
 assert.ok(conflicts >= 10, `only ${conflicts} patches conflicted`);

@@ -1,4 +1,4 @@
-// Written as a user of client-node would write it. The release rehearsal also compiles and runs this file with client-node 2.
+// Written as a user of client-node would write it. The suite newer-node also compiles and runs this file with client-node 2.
 import { type Machine, marks, resources, type Shoot, toPlain } from '@gardener-inplace/api';
 import {
   sendWrites,

@@ -1,0 +1,79 @@
+// Installs our tarballs beside each major of @kubernetes/client-node, and runs a user's programs there.
+import assert from 'node:assert/strict';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inRoot } from '../stages/root.mjs';
+import { execute } from './execute.mjs';
+import { noRegistry } from './pack.mjs';
+
+const library = '@kubernetes/client-node';
+
+const withAuthProvider = `import { once } from 'node:events';
+  import { createServer } from 'node:http';
+  import { resources } from '@gardener-inplace/api';
+  import { createKubeClient } from '@gardener-inplace/kube-runtime';
+  const server = createServer((request, response) => {
+    console.log(request.headers.authorization);
+    response.setHeader('content-type', 'application/json').end('{"metadata":{},"items":[]}');
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const config = {
+    clusters: [{ name: 'c', cluster: { server: 'http://127.0.0.1:' + server.address().port, 'insecure-skip-tls-verify': true } }],
+    users: [{ name: 'u', user: { 'auth-provider': { name: 'gcp', config: { 'access-token': 'stored' } } } }],
+    contexts: [{ name: 'x', context: { cluster: 'c', user: 'u' } }],
+    'current-context': 'x',
+  };
+  const client = await createKubeClient({ kubeconfig: JSON.stringify(config, null, 2), userAgent: 'user/1.0' });
+  await client.list(resources.nodes);
+  await client.close();
+  server.close();`;
+
+/** The manual's check of the guide's controller: conflicts, an outage after each installation, and two retries. */
+const withGuide = `import { writeFileSync } from 'node:fs';
+  import { startTestCluster } from '@gardener-inplace/test-cluster';
+  const cluster = await startTestCluster();
+  process.env.KUBECONFIG = 'kubeconfig';
+  writeFileSync('kubeconfig', cluster.kubeconfig());
+  await import('./update-node.mjs');
+  await cluster.stop();`;
+
+const withPlanners = `import { conduct, createMachine, inNewCluster } from './own-controller.js';
+  console.log(...(await inNewCluster(conduct)), ...(await inNewCluster(createMachine)));`;
+
+function writeControllers(project) {
+  const guide = readFileSync(inRoot('docs/libraries/node-state.md'), 'utf8');
+  writeFileSync(join(project, 'update-node.ts'), /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1]);
+  copyFileSync(inRoot('tools/docs/setup/update-node.mjs'), join(project, 'update-node.mjs'));
+  copyFileSync(inRoot('tests/conformance/test/clients/own-controller.ts'), join(project, 'own-controller.ts'));
+}
+
+/**
+ * @param {{ tarball: string }[]} packed all our packages
+ * @param {string} node the program that runs the project
+ * @param {string | undefined} major the version that the project asks for itself, if any
+ * @throws AssertionError
+ */
+export async function tryClientNode(packed, node, major) {
+  const project = mkdtempSync(join(tmpdir(), 'gardener-inplace-client-node-'));
+  async function run(program, ...args) {
+    const { ok, stdout, stderr } = await execute(program, args, { cwd: project, timeout: 10 * 60_000 });
+    assert.ok(ok, `${stdout}${stderr}`);
+    return stdout;
+  }
+  const runModule = (code) => run(node, '--input-type=module', '--eval', code);
+  try {
+    writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', dependencies: { [library]: major } }));
+    await run('npm', 'install', '--no-audit', '--ignore-scripts', noRegistry, 'typescript@5', ...packed.map(({ tarball }) => tarball));
+    const copies = JSON.parse(await run('npm', 'query', `[name="${library}"]`)).map(({ version }) => version.split('.')[0]);
+    assert.deepEqual(copies, [major ?? '1']);
+    assert.equal(await runModule(withAuthProvider), 'Bearer stored\n');
+    if (major === undefined) return;
+    writeControllers(project);
+    await run('npx', 'tsc', '--strict', '--skipLibCheck', '--module', 'nodenext', 'update-node.ts', 'own-controller.ts');
+    await runModule(withGuide);
+    assert.equal(await runModule(withPlanners), 'gpu-1 metal string\n');
+  } finally {
+    rmSync(project, { recursive: true });
+  }
+}
