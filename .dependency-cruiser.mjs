@@ -143,7 +143,8 @@ export default {
       'unlisted',
       'Add it to the package.json of this folder. Only tests may use what the root has.',
       { path: `${workspace}.*\\bsrc/`, pathNot: '/test/' },
-      { dependencyTypes: ['npm-no-pkg', 'npm-unknown'] },
+      // What stands in both `dependencies` and `acceptDependencies` has the types npm and npm-no-pkg.
+      { dependencyTypes: ['npm-no-pkg', 'npm-unknown'], dependencyTypesNot: ['npm'] },
     ),
     rule(
       'one-client',

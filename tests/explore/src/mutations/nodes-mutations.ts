@@ -12,7 +12,7 @@ export const nodesMutations: readonly Mutation[] = [
   mutation(
     'planNodes notes the target of today for the success of an earlier one',
     '4 target',
-    driver,
+    'rollout/drivers/nodes/success.ts',
     ["isNamed ? { is: 'confirmed', target: claimed }", "isNamed ? { is: 'confirmed', target: target! }"],
     pool({}),
   ),

@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import type { Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { decodeNode, lint } from '@gardener-inplace/node-state';
 import { readiness } from '@gardener-inplace/node-state/agent';
