@@ -22,7 +22,7 @@ import { planGivenUp, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
 import { requireValidInput } from './input.js';
-import { confirmBareSuccess } from './success.js';
+import { confirmBareSuccess, forgetReachedTarget } from './success.js';
 import { type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
@@ -144,7 +144,7 @@ function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closin
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planGivenUp(rollout),
-    ...decideEach(takesBareSuccess ? rollout.nodes : [], (each) => confirmBareSuccess(each, rollout.now)),
+    ...decideEach(takesBareSuccess ? rollout.nodes : [], (each) => confirmBareSuccess(each, rollout.now) ?? forgetReachedTarget(each)),
     ...planUpdates(rollout),
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
     ...planReleases(rollout),

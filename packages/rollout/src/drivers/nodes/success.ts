@@ -48,3 +48,11 @@ export function confirmBareSuccess({ name, node, phase, target, marks: found }: 
   const text = formatAttempt({ target: claim.target, bootID, started: readySince ?? claim.since, ended });
   return decide('configure', `Node/${name}`, 'its agent has set the success label', [annotateNode(node, { [marks.attempt]: text })]);
 }
+
+/** After a result without an attempt, nothing else would show that the node may no longer run the target that it had reached. */
+export function forgetReachedTarget({ name, node, phase, marks: { claim, attempt } }: RolloutNode): Decision | undefined {
+  if (claim === undefined || (phase !== 'Failed' && phase !== 'Succeeded')) return undefined;
+  const reached = node.metadata?.annotations?.[marks.reachedTarget];
+  if (reached === undefined || reached === claim.target || (attempt?.target ?? reached) !== reached) return undefined;
+  return decide('configure', `Node/${name}`, `it may no longer run ${reached}`, [annotateNode(node, { [marks.reachedTarget]: null })]);
+}

@@ -53,6 +53,15 @@ describe.each([
     expect(pool.patch('a', success).settle(1).reached()[0]).toBe('v2');
   });
 
+  it('a node that has failed is updated although the pool returns to the target that it had reached', () => {
+    const pool = new Pool('a', { vocabulary }).settle().patch('a', success).settle(1);
+    pool.target = 'v3';
+    pool.settle(1).patch('a', failure).settle(1);
+    pool.target = 'v2';
+    expect(pool.patch('a', retry).settle(1).inPhase('Ready')).toEqual(['a']);
+    expect(pool.patch('a', success).settle(1).state()).toBe('complete');
+  });
+
   it('the strategy can change both ways, and updates that have begun go on', () => {
     const pool = new Pool('abcd', { vocabulary }, manual).settle().settle(60);
     expect([pool.away(), pool.state()]).toEqual(['', 'MANUAL']);
