@@ -285,6 +285,16 @@ it.each(['Updating', 'Ready'])('a pod that lands on a node that a stopped contro
   expect([summary(), phase()]).toEqual([['two v2 finished'], 'Idle']);
 });
 
+it('a node that was left ready for a replaced target never gets that target', async () => {
+  const first = await start('one', { update: undefined });
+  await until(() => phase() === 'Ready');
+  void first.stop();
+  await pass(1);
+  const next = await start('two', { target: 'v3', flashMinutes: 0 });
+  await until(() => next.plan?.isComplete, 5);
+  expect(summary()).toEqual(['two v3 finished']);
+});
+
 it('a node whose pods cannot be listed before the call fails after the timeout', async () => {
   cluster.onWrite(() => {
     if (phase() === 'Ready') cluster.faults.add({ match: { verb: 'list', resource: 'pods' }, effect: { type: 'error', code: 403 } });
@@ -441,7 +451,7 @@ describe('replicas with different targets', () => {
     const { older, newer } = await settled({ policy: { updateTimeout: '2m' } });
     void newer[end]();
     await pass(10);
-    expect([reached(), older.warnings.length]).toEqual(['v3', 1]);
+    expect([reached(), older.warnings.slice(1)]).toEqual(['v3', [expect.stringMatching(/v3 is gone.*restart this one/)]]);
     void older.stop();
     await start('again', { flashMinutes: 0, policy: { updateTimeout: '2m' } });
     await until(() => reached() === 'v2', end === 'stop' ? 0.5 : 3);
@@ -523,6 +533,19 @@ describe('replicas with different targets', () => {
     expect([reached(), again.warnings]).toEqual(['v3', [expect.stringContaining('this one stands by')]]);
     void newer.stop();
     await pass(10);
+    expect(summary()).toEqual(['old v2 finished', 'new v3 finished']);
+  });
+
+  it('stay with the newer one if it stops just after its answer to a restarted one', async () => {
+    const older = await start('old', { flashMinutes: 0 });
+    await until(() => older.plan?.isComplete);
+    older.kill();
+    const newer = await start('new', { target: 'v3', flashMinutes: 0 });
+    await pass(1.05);
+    await start('again', { flashMinutes: 0 });
+    await until(() => noted('nodes-answered-target'));
+    void newer.stop();
+    await pass(3);
     expect(summary()).toEqual(['old v2 finished', 'new v3 finished']);
   });
 

@@ -69,7 +69,7 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
   let lastAlarm: string | undefined;
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
     if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
-    updates?.follow(snapshot.nodes as readonly Node[]);
+    updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
     for (const { detail, help } of plan.warnings) onWarning(`${detail}; ${help}`);
     const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
     const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
@@ -123,7 +123,7 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
       const next = rivals.decide(lease, target, annotationOf(lease, updatingAnnotation) !== undefined);
       if (next !== 'ask') return next === 'wait' ? [] : undefined;
       const question = leaseStep(address, lease, { annotations: { [rivalAnnotation]: target } });
-      return [{ ...question, isRecord: false, onApplied: rivals.asked }];
+      return [{ ...question, isRecord: false, onApplied: () => rivals.asked(target) }];
     },
     async plan({ lease, ...objects }, { now, unwritable, evictions, answers, heartbeats, otherNodes, replicas }) {
       const matched = objects.nodes.filter((node) => hasLabels(node, labels));

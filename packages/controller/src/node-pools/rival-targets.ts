@@ -41,8 +41,10 @@ interface Standby {
   readonly silenceOf: ReturnType<typeof measureSilence>;
   pause: number;
   askAt: number;
-  hasAsked: boolean;
+  /** This replica's target when it last asked. */
+  askedWith?: string;
   hasWarned: boolean;
+  isAlone?: boolean;
 }
 
 function readLease(lease: KubeObject | undefined) {
@@ -72,7 +74,7 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
 
   function beginStandby(rival: string): Standby {
     const silenceOf = measureSilence(clock, answerMilliseconds);
-    return { rival, silenceOf, pause: shortestPauseMilliseconds, askAt: clock.monotonic(), hasAsked: false, hasWarned: false };
+    return { rival, silenceOf, pause: shortestPauseMilliseconds, askAt: clock.monotonic(), hasWarned: false };
   }
 
   /** Whether this replica may plan for its target without asking. */
@@ -113,9 +115,9 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
     stored: (own: string): void => void (stated = own),
 
     /** Notes that the question is written. */
-    asked(): void {
+    asked(own: string): void {
       if (standby === undefined) return;
-      standby.hasAsked = true;
+      standby.askedWith = own;
       standby.askAt = clock.monotonic() + standby.pause;
       standby.pause = Math.min(2 * standby.pause, longestPauseMilliseconds);
     },
@@ -138,9 +140,9 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
     /** What to do after reading the Lease. With an `abandonedTarget`, the plan only reports. */
     decide(lease: KubeObject | undefined, own: string, isUnfinished: boolean): 'plan' | 'ask' | 'wait' {
       const found = readLease(lease);
-      const { stored, question, answered, resourceVersion } = found;
+      const { stored, question, resourceVersion } = found;
       abandoned = undefined;
-      const hasAnswer = standby?.hasAsked === true && question === undefined && answered === own;
+      const hasAnswer = standby?.askedWith === own && question === undefined && stored !== undefined;
       if (stored === own || hasAnswer) stated = own;
       if (mayPlan(found, own)) {
         standby = undefined;
@@ -161,6 +163,9 @@ export function createRivalTargets(clock: Pick<Clock, 'monotonic'>, timeoutMilli
       if (stated === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
       if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.rival;
       if (abandoned !== undefined) return 'plan';
+      if (isGone && !standby.isAlone)
+        onWarning(`the replica with the target ${stored} is gone, so none is active; start it again, or restart this one for ${own}`);
+      standby.isAlone = isGone;
       return !isAwaited && clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
     },
   };

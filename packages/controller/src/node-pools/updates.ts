@@ -61,6 +61,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
   const workers = new Map<string, Promise<void>>();
   /** The nodes whose call is running, or whose outcome is not recorded yet. */
   const busy = new Set<string>();
+  let wantedTarget: string | undefined;
   const read = (name: string, signal = never) => find<Node>(client, resources.nodes, { name }, signal);
   const patch = (name: string, body: object) => client.patch<Node>(resources.nodes, { name }, { type: 'merge', body });
   const isStopping = (): boolean => stop.aborted || closing.signal.aborted;
@@ -98,7 +99,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       if (own === undefined && (isAnnounced || isStandingBy())) return undefined;
       const { phase } = decodeNode(node);
       try {
-        if (own !== undefined && isAnnounced) return await ifDrained({ ...own, node });
+        if (own !== undefined && isAnnounced) return await ifStillDue({ ...own, node });
         await (own === undefined ? life.prove() : life.announce(name, { timeout: timeoutMilliseconds, deaths: own.deaths }));
       } catch (error) {
         const isUntouched = own !== undefined || phase === 'Ready';
@@ -149,9 +150,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     return undefined;
   }
 
-  /** The last look before a call. A node that has pods again goes back to its drain. */
-  async function ifDrained(run: Run): Promise<Run | undefined> {
-    if (run.known !== undefined || (await isStillDrained(client, run.node, drainPodSelector, stop))) return run;
+  /** The last look before a call. A node that has pods again, or is ready for a replaced target, goes back to its drain. */
+  async function ifStillDue(run: Run): Promise<Run | undefined> {
+    if (run.known !== undefined) return run;
+    if (run.target === wantedTarget && (await isStillDrained(client, run.node, drainPodSelector, stop))) return run;
     await patch(nameOf(run.node), drainAgainPatch(run.node, run.attempt, clock.now()));
     return undefined;
   }
@@ -242,8 +244,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
 
   return {
     isBusy: (): boolean => busy.size > 0,
-    /** Takes the pool's nodes of each plan as hints. */
-    follow(nodes: readonly Node[]): void {
+    /** Takes the target of each plan, and its nodes as hints. */
+    follow(target: string, nodes: readonly Node[]): void {
+      wantedTarget = target;
       for (const node of nodes) {
         const name = nameOf(node);
         if (workers.has(name) || !isDue(node)) continue;
