@@ -1,7 +1,13 @@
 // What a reader of GEP-0031 tries first.
-import type { CloudProfile, MachineDeployment, Shoot } from '@gardener-inplace/api';
+import type { CloudProfile, MachineDeployment, OperatingSystemConfig, Shoot } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { type FieldError, validateMachineDeployment, validateShootCreate, validateShootUpdate } from '../src/index.js';
+import {
+  type FieldError,
+  validateMachineDeployment,
+  validateOperatingSystemConfig,
+  validateShootCreate,
+  validateShootUpdate,
+} from '../src/index.js';
 import { readable } from '../src/rules.js';
 
 const versions = [
@@ -58,4 +64,13 @@ it.each([
   const deployment = { spec: { strategy: { type: 'InPlaceUpdate', inPlaceUpdate: { orchestrationType } } } } as MachineDeployment;
   const error = validateMachineDeployment(deployment).find(({ rule }) => rule === 'V-MD-03');
   expect(error?.detail.includes('vocabulary')).toBe(isNamed);
+});
+
+it.each([
+  [{ osVersion: 1631, kubeletVersion: '1.30.4' }, ['spec.osVersion']],
+  [{ inPlaceUpdates: { operatingSystemVersion: '1631.0', kubelet: 1.3 } }, ['spec.inPlaceUpdates.kubelet']],
+  [{ osVersion: '1631.0', kubeletVersion: '1.30.4' }, []],
+])('in %j, a version that YAML has read as a number is an error: %j', (spec, fields) => {
+  const operatingSystemConfig = { spec } as unknown as OperatingSystemConfig;
+  expect(validateOperatingSystemConfig({ operatingSystemConfig }).map(({ field }) => field)).toEqual(fields);
 });

@@ -41,7 +41,11 @@ const wrongTypes = (object: unknown): readonly Defect[] => {
   read.text(spec, path, 'type');
   read.text(spec, path, 'region');
   read.text(spec, path, 'purpose');
-  read.members(spec, path, 'inPlaceUpdates');
+  read.text(spec, path, 'osVersion');
+  read.text(spec, path, 'kubeletVersion');
+  const section = read.members(spec, path, 'inPlaceUpdates');
+  read.text(section, path.child('inPlaceUpdates'), 'operatingSystemVersion');
+  read.text(section, path.child('inPlaceUpdates'), 'kubelet');
   read.list(spec, path, 'pools').forEach((given, index) => {
     const at = path.child('pools').index(index);
     const pool = read.object(given, at);
