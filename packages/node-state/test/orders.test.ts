@@ -40,6 +40,13 @@ describe.each(['gep', 'shipped'] as const)('in the vocabulary %s', (vocabulary) 
     expect([view.isWithdrawn, decodeNode(ended).phase, orderView(ended, order).due]).toEqual([isWithdrawn, phase, 'nothing']);
   });
 
+  it.each([
+    ['follows its own clock', undefined, '2026-12-01T08:01:00.000Z'],
+    ['comes later if several processes may make it', '7', '2026-12-01T08:02:00.0017Z'],
+  ])('after an attempt by a clock that was ahead, the next %s', (_, digits, started) => {
+    expect(orderOf(updating, { now: at(1), bootID: 'boot-1', digits }).attempt.started).toBe(started);
+  });
+
   it.each([5, 60])('drained orders a new attempt once a failure of minute %i was removed', (minute) => {
     const failed = after(updating, minute, 'update-failed', 'acknowledged');
     expect(mayStart(after(failed, 10, 'result-removed', 'drained'))).toBe(true);

@@ -51,10 +51,13 @@ export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   if (typeof bootID !== 'string' || bootID === '') throw new TypeError('orderOf: "bootID" must be a non-empty string.');
   if (!/^\d{0,6}$/.test(digits)) throw new TypeError('orderOf: "digits" must be at most six digits.');
   const { claim = '', vocabulary, target, attempt: last } = readiness(node);
-  // This clock may be behind. An attempt that predates its claim would not use up the ready mark, and attempts are told apart by their start.
+  // This clock may be behind, and an attempt that predates its claim would not use up the ready mark.
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
-  const afterLast = Date.parse(last?.started ?? '') + 1 || 0;
-  const time = Math.max(Date.parse(requireTimestamp(options.now, 'orderOf: now')), claimedAt, afterLast);
+  const earliest = Math.max(Date.parse(requireTimestamp(options.now, 'orderOf: now')), claimedAt);
+  // Attempts are told apart by their start. Several processes also need it to see which attempt came last.
+  const lastStart = Date.parse(last?.started ?? '');
+  const mustFollow = digits === '' ? lastStart === earliest : lastStart >= earliest;
+  const time = mustFollow ? lastStart + 1 : earliest;
   const started = new Date(time).toISOString().replace('Z', `${digits}Z`);
   const attempt = { ...(target !== undefined && { target }), ...(checksum !== undefined && { checksum }), bootID, started };
   return { claim, vocabulary, attempt };
