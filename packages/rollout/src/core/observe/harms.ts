@@ -1,4 +1,5 @@
 // Which harm the updated nodes have shown. An entry goes only if we see that the version was not at fault, or that a person allows it.
+// That of an accepted node stays, as answered.
 import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
 import { day, minute, timeOf, timestamp } from '../../objects/time.js';
