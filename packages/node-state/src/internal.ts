@@ -13,7 +13,7 @@ export {
   isTakenUpElsewhere,
 } from './node/decode.js';
 export { conductorPrefix, type DrainNote, drainNoteOf, isDenial, type Obstacle, type Room } from './node/drain-note.js';
-export { encodeEffects, type TaintEffect } from './node/encode.js';
+export { encodeEffects, type TaintEffect, timeoutMessage } from './node/encode.js';
 export { lint } from './node/lint.js';
 export {
   exclusionMarks,

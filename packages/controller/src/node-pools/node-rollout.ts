@@ -215,7 +215,7 @@ const forOwnUpdates = (plan: NodesPlan): NodesPlan => ({
   decisions: plan.decisions.filter(({ kind, writes }) => kind !== 'fail-overdue' && !writes.some(recordsAttempt)),
 });
 
-const recordsAttempt = (write: Write): boolean => write.verb === 'patch' && marks.attempt in annotationsOf(write.body);
+const recordsAttempt = (write: Write): boolean => write.verb === 'patch' && typeof annotationsOf(write.body)[marks.attempt] === 'string';
 
 const isEmpty = ({ nodes, blocker }: NodesPlan): boolean => nodes.length === 0 && blocker?.code === 'NOTHING_TO_SELECT';
 

@@ -17,6 +17,8 @@ import {
 } from './taints.js';
 import type { Effect } from './transitions.js';
 
+export const timeoutMessage = 'The update did not finish in time';
+
 /** The values that `encodeEffects` writes. */
 export interface EncodeContext {
   readonly vocabulary: 'gep' | 'shipped';
@@ -186,7 +188,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     for (const label of resultLabels) draft.labels[label] = null;
     for (const annotation of resultTexts) draft.annotations[annotation] = null;
   },
-  'add failure': (draft, _, { vocabulary, message = 'The update did not finish in time' }) => {
+  'add failure': (draft, _, { vocabulary, message = timeoutMessage }) => {
     if (vocabulary === 'gep') {
       draft.labels[marks.updateFailed] = 'true';
       draft.annotations[marks.updateFailureMessage] = message;

@@ -43,9 +43,10 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
   return granted.length > 0 && away.length > maxUnavailable ? [`1 limit: ${granted.join(', ')} got a slot that was seen to be used`] : [];
 };
 
-/** 4. A target is noted on a node only if that system is on its disk. */
+/** 4. A target is noted on a node only if that system is on its disk. Only a claimed node may lose its note. */
 export const tieToTarget: Invariant = (before, step) =>
   (isOurs(step) ? nodesOf(step.next) : [])
+    .filter(({ reached, claim }) => reached !== undefined || claim === undefined)
     .filter(({ name, reached }) => reached !== nodeNamed(before, name)?.reached && reached !== before.hosts.byNode[name]?.system)
     .map(({ name, reached }) => `4 target: ${name} is noted to have ${reached} but runs ${before.hosts.byNode[name]?.system}`);
 

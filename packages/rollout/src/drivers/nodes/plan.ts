@@ -20,9 +20,9 @@ import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
+import { planBareResult } from './bare-results.js';
 import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
 import { requireValidInput } from './input.js';
-import { confirmBareSuccess, forgetReachedTarget } from './success.js';
 import { type Summary, summaryOf } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
@@ -144,7 +144,7 @@ function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closin
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planGivenUp(rollout),
-    ...decideEach(takesBareSuccess ? rollout.nodes : [], (each) => confirmBareSuccess(each, rollout.now) ?? forgetReachedTarget(each)),
+    ...decideEach(takesBareSuccess ? rollout.nodes : [], (each) => planBareResult(rollout, each)),
     ...planUpdates(rollout),
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
     ...planReleases(rollout),

@@ -62,6 +62,24 @@ describe.each([
     expect(pool.patch('a', success).settle(1).state()).toBe('complete');
   });
 
+  it.each([
+    ['v2', 2],
+    ['v3', 1],
+    ['v4', 2],
+  ])('after an update from v2 to v3 has timed out, %s is reached with success label number %i', (target, labels) => {
+    const pool = new Pool('a', { vocabulary }).settle().patch('a', success).settle(1);
+    pool.target = 'v3';
+    expect(pool.settle(1).settle(30).inPhase('Failed')).toEqual(['a']);
+    pool.target = target;
+    pool.patch('a', retry).settle(1);
+    for (let count = 0; count < labels; count += 1) {
+      expect([pool.inPhase('Ready'), pool.reached()]).toEqual([['a'], [undefined]]);
+      pool.patch('a', success).settle(1);
+    }
+    expect([pool.state(), pool.reached()]).toEqual(['complete', [target]]);
+    expect(JSON.stringify(pool.node('a'))).not.toContain('unanswered');
+  });
+
   it('the strategy can change both ways, and updates that have begun go on', () => {
     const pool = new Pool('abcd', { vocabulary }, manual).settle().settle(60);
     expect([pool.away(), pool.state()]).toEqual(['', 'MANUAL']);
