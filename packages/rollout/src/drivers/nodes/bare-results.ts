@@ -8,10 +8,11 @@ import { isoTime, timeOf } from '../../objects/time.js';
 import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
+import { isOutdatedClaim } from '../../core/steps/update.js';
 
 /**
- * Node annotation, set by `planNodes`. The targets whose update timed out without a recorded attempt, separated by spaces. The node's next
- * success label may answer one of them.
+ * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node was marked ready and showed no attempt,
+ * separated by spaces. The node's next success label may answer one of them.
  */
 const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
 
@@ -21,14 +22,20 @@ const unansweredTargets = (node: Node): readonly string[] => annotationsOf(node)
 export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const claimed = each.marks.claim?.target;
   if (claimed === undefined) return undefined;
-  if (each.phase === 'Failed') return noteTimeout(each, claimed) ?? forgetLastUpdate(each, claimed);
+  if (each.phase === 'Failed' && each.marks.failureMessage === timeoutMessage) return expectLateResult(each, claimed);
+  if (each.phase === 'Failed') return forgetLastUpdate(each, claimed);
   if (each.phase !== 'Succeeded') return undefined;
   return settleUnanswered(rollout, each, claimed) ?? confirmSuccess(each, rollout.now) ?? forgetLastUpdate(each, claimed);
 }
 
-function noteTimeout({ name, node, marks: { attempt, failureMessage } }: RolloutNode, claimed: string): Decision | undefined {
+/** An uncordon takes the ready mark away, and with it the last sign that an agent may be installing a replaced target. */
+export const planReplacedTarget = (each: RolloutNode): Decision | undefined =>
+  each.phase === 'Ready' && isOutdatedClaim(each) ? expectLateResult(each, each.marks.claim!.target) : undefined;
+
+function expectLateResult(each: RolloutNode, claimed: string): Decision | undefined {
+  const { name, node, marks: found } = each;
   const targets = unansweredTargets(node);
-  if (failureMessage !== timeoutMessage || attempt?.target === claimed || targets.includes(claimed)) return undefined;
+  if (found.attempt?.target === claimed || targets.includes(claimed)) return forgetLastUpdate(each, claimed);
   const write = annotateNode(node, { [unansweredAnnotation]: [...targets, claimed].join(' ') });
   return decide('configure', `Node/${name}`, 'its agent may still be at work', [write]);
 }
@@ -63,7 +70,7 @@ function confirmSuccess({ name, node, target, marks: found }: RolloutNode, now: 
   return decide('configure', `Node/${name}`, 'its agent has set the success label', [annotateNode(node, { [marks.attempt]: text })]);
 }
 
-/** After a result without an attempt, nothing else would show that the node may no longer run the target that it had reached. */
+/** Without an attempt, nothing else would show that the node may no longer run the target that it had reached. */
 function forgetLastUpdate({ name, node, marks: found }: RolloutNode, claimed: string): Decision | undefined {
   const { attempt } = found;
   const reached = annotationsOf(node)[marks.reachedTarget];

@@ -4,7 +4,7 @@ import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-st
 import { decodeNode, isAtWork, list, object, poolAnnotation, readMarks, text } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
-import { isHalfUpdated } from '../../node/history.js';
+import { hasOpenAttempt, isHalfUpdated } from '../../node/history.js';
 import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { outageOf, startingTaint, whyBeingRemoved } from '../../node/taints.js';
@@ -205,13 +205,14 @@ function rolloutNodeOf(
   const isNoted = reachedTargetOf(node) === target && (found.attempt?.target ?? target) === target;
   // Once a node is claimed for the target, only its agent's success can end the update.
   const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
+  const isInterrupted = phase === 'Draining' && hasOpenAttempt(found);
   return {
     name,
     node,
     marks: found,
     phase,
     target,
-    isUpdated: !hasToReport && (callerAnswer(node, options) ?? isNoted),
+    isUpdated: !hasToReport && !isInterrupted && (callerAnswer(node, options) ?? isNoted),
     selection: isManual(options) ? 'by-person' : 'ours',
     isOverdue: false,
     isPaused: false,

@@ -20,7 +20,7 @@ import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
 import { planGivenUp, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
-import { planBareResult } from './bare-results.js';
+import { planBareResult, planReplacedTarget } from './bare-results.js';
 import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
 import { requireValidInput } from './input.js';
 import { type Summary, summaryOf } from './summary.js';
@@ -135,7 +135,9 @@ function rejoinings(rollout: UpdateContext): readonly Decision[] {
 }
 
 function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closing, grants, progress }: Selection): readonly Decision[] {
+  const judgedByLabel = takesBareSuccess ? rollout.nodes : [];
   return compatible(rollout, [
+    ...decideEach(judgedByLabel, planReplacedTarget),
     ...planRepairs(rollout),
     // Pods must not return while the agent is at work.
     ...decideEach(left, (each) => (isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'))),
@@ -144,7 +146,7 @@ function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closin
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planGivenUp(rollout),
-    ...decideEach(takesBareSuccess ? rollout.nodes : [], (each) => planBareResult(rollout, each)),
+    ...decideEach(judgedByLabel, (each) => planBareResult(rollout, each)),
     ...planUpdates(rollout),
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
     ...planReleases(rollout),

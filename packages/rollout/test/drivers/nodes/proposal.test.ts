@@ -80,6 +80,22 @@ describe.each([
     expect(JSON.stringify(pool.node('a'))).not.toContain('unanswered');
   });
 
+  it.each(['v2', 'v4'])('the label for v3 does not count for %s after an uncordon during the update', (target) => {
+    const pool = new Pool('a', { vocabulary }).settle().patch('a', success).settle(1);
+    pool.target = 'v3';
+    pool.settle(1).patch('a', { spec: { unschedulable: null } });
+    pool.target = target;
+    expect(pool.settle(1).patch('a', success).settle(1).inPhase('Ready')).toEqual(['a']);
+    expect(pool.patch('a', success).settle(1).state()).toBe('complete');
+  });
+
+  it('a half updated node is updated again, although isUpdated still sees the target that the pool returns to', () => {
+    const pool = begun().event('a', 'attempt-started').settle(1).event('a', 'update-failed').settle(1).patch('a', retry);
+    pool.target = 'v1';
+    pool.options = { isUpdated: () => true };
+    expect([pool.finish(), pool.state()]).toEqual([['a'], 'complete']);
+  });
+
   it('the strategy can change both ways, and updates that have begun go on', () => {
     const pool = new Pool('abcd', { vocabulary }, manual).settle().settle(60);
     expect([pool.away(), pool.state()]).toEqual(['', 'MANUAL']);
