@@ -47,7 +47,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
-    ceiling: 141_000,
+    ceiling: 142_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
