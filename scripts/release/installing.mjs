@@ -102,10 +102,10 @@ export const installFromClone = (major) => async (sandbox) => {
   await runDocumented(user, major, 'node ../gardener-inplace/scripts/install.mjs worker-pool');
   assert.doesNotMatch(readFileSync(join(user, 'package-lock.json'), 'utf8'), /file:(?!vendor\/)/, 'the project must not need the clone');
   // The second call must not take away what the first made a dependency.
-  await runDocumented(user, major, 'node ../gardener-inplace/scripts/install.mjs --save-dev declared-features');
-  assert.deepEqual(Object.keys(readJson(join(user, 'package.json')).devDependencies), [`${scope}/declared-features`]);
+  await runDocumented(user, major, 'node ../gardener-inplace/scripts/install.mjs --save-dev node-state');
+  assert.deepEqual(Object.keys(readJson(join(user, 'package.json')).devDependencies), [`${scope}/node-state`]);
   await runDocumented(user, major, 'npm ci --omit=dev');
-  await assertOnly(user, ['api', 'validation', 'worker-pool']);
+  await assertOnly(user, ['api', 'declared-features', 'validation', 'worker-pool']);
 
   // A global installation ignores the project's .npmrc.
   const global = { npm_config_prefix: join(user, 'global'), [`npm_config_${scope}:registry`]: sandbox.registry };
