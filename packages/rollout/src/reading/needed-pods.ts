@@ -95,7 +95,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
   if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
-  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, rolling.length > 0);
+  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, true);
   if (needsReplicas) await readReplicasOf(lists, podsOn(members));
   await readFailing(lists, namesOf((node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined)));
   return lists.pods;

@@ -54,6 +54,8 @@ describe('the pods that a question needs', () => {
         partial.set(title, partial.get(title)! + Number(!server.hasListedAll()));
       }
     });
+    // A rare world: the reason of an idle node names the pods that a budget lacks.
+    await fc.assert(property, { seed: -1_299_314_856, path: '89', numRuns: 1, endOnFailure: true });
     await fc.assert(property, { numRuns, endOnFailure: true });
     expect([...partial].filter(([, count]) => count <= numRuns / 2)).toEqual([]);
   });
