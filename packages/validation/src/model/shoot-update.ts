@@ -94,7 +94,8 @@ export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[
   for (const pair of update.pairs) {
     if (!last || last.from !== pair.before?.version || last.to !== pair.pool.version) {
       last = poolChange(update, pair);
-      const [lower, skips] = [comparisonResult(last.to, '<', last.from), minorSkipResult(last.from, last.to)];
+      const lower = comparisonResult(last.to, '<', last.from);
+      const skips = minorSkipResult(last.from, last.to);
       isUsual = lower.ok && !lower.value && skips.ok && !skips.value;
     }
     if (!isUsual) unusual.push(poolChange(update, pair));
