@@ -24,7 +24,7 @@ export const previewing: CommandGroup = {
       positionals: '[POOL|NODE]',
       summary: 'list the pods that a drain would disrupt or wait for',
       about: [
-        'Finds pods without a controller, single replicas, running jobs, do-not-disturb annotations, blocking PodDisruptionBudgets, finalizers, long grace periods, local data, and pods that need a feature which no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
+        'Finds pods without a controller, single replicas, running jobs, do-not-disturb annotations, blocking PodDisruptionBudgets, replacements that no node has room for, finalizers, long grace periods, local data, and pods that need a feature which no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
       ],
       flags: [...pools, 'kubernetes-version', 'fail-on'],
       example: 'kubectl inplace drain-check workers',

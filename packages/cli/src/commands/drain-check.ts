@@ -39,9 +39,11 @@ export async function execute(call: Call): Promise<number> {
   requirePods(call, loaded);
   if (targets.some((target) => target.policy === undefined))
     writeLine(call.stderr, 'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it');
+  const notes = new Set<string>();
   const found = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
-    drainRisks(call, loaded.objects, namesOf(group), group[0].policy),
+    drainRisks(call, loaded.objects, namesOf(group), group[0].policy, (note) => notes.add(note)),
   );
+  if (call.flags.filename !== undefined) notes.add('not considered: pods and nodes that are not in the files');
   // A job can span nodes with different timeouts.
   const risks = grouped(found, ({ pod, job, detail }) => `${job ? pod.split('/')[0] : pod} ${detail}`).map(([first]) => first);
   const checked = new Set(namesOf(targets));
@@ -50,10 +52,13 @@ export async function execute(call: Call): Promise<number> {
   const affected = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
   const result = risks.length === 0 ? noProblems(call, loaded) : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
   print(call, {
-    data: { nodes: namesOf(targets), risks },
+    data: { nodes: namesOf(targets), risks, notes: [...notes] },
     blocks: ({ isWide }) => [
       ...riskBlocks(risks, isWide),
-      [`Checked ${counted(targets.length, 'node')}. ${result}${stayingPods(targets, loaded)}`],
+      [
+        ...[...notes].map((note) => `note: ${note}`),
+        `Checked ${counted(targets.length, 'node')}. ${result}${stayingPods(targets, loaded)}`,
+      ],
     ],
     names: [...nodes].map((node) => `node/${node}`),
   });

@@ -14,14 +14,15 @@ export function drainRisks(
   { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,
   nodeNames: readonly string[],
   policy: PoolPolicy | undefined,
+  onNote?: (note: string) => void,
 ): readonly DrainRisk[] {
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
   // If no node declares anything the mechanism is off, and the scheduler ignores what pods need.
   const isDeclaring = nodes.some(({ status }) => (status?.declaredFeatures?.length ?? 0) > 0);
-  const errors: string[] = [];
+  const errors = new Map<Pod, string>();
   const requiredFeatures = (pod: Pod): readonly string[] => {
     const required = requiredForScheduling(pod, version);
-    if (!required.ok) errors.push(required.error.detail);
+    if (!required.ok) errors.set(pod, required.error.detail);
     return required.ok ? required.value : [];
   };
   // A rollout also names nodes that it has lost.
@@ -31,12 +32,13 @@ export function drainRisks(
     {
       nodeNames: nodeNames.filter((name) => present.has(name)),
       policy,
+      onNote,
       now: nowOf(call),
       ...(isDeclaring && { requiredFeatures }),
     },
   );
-  if (errors.length > 0)
-    writeLine(call.stderr, `warning: declared features were not checked for ${counted(errors.length, 'pod')}: ${errors[0]}`);
+  if (errors.size > 0)
+    writeLine(call.stderr, `warning: declared features were not checked for ${counted(errors.size, 'pod')}: ${[...errors.values()][0]}`);
   return risks;
 }
 

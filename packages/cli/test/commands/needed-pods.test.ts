@@ -77,7 +77,7 @@ describe('in a pool', () => {
       await landscape.inplace(...command.split(' ')),
       await runCommand([...command.split(' '), '-f', '-'], { stdin: dump }),
     ];
-    expect([live.code, live.stdout]).toEqual([saved.code, saved.stdout]);
+    expect([live.code, live.stdout]).toEqual([saved.code, saved.stdout.replace(/.*not in the files\n/, '')]);
     expect(live.stdout).toContain(finding);
   });
 
@@ -88,8 +88,8 @@ describe('in a pool', () => {
     expect([listed.has('nodes'), listed.has('pods')]).toEqual([true, false]);
   });
 
-  it('gives no all-clear if one of the lists is refused', async () => {
-    landscape.cluster.faults.add({ match: { resource: 'pods', namespace: 'shop' }, effect: { type: 'error', code: 403 } });
+  it('gives no all-clear if the pods may not be listed', async () => {
+    refuse('pods');
     expect(await landscape.inplace('drain-check', 'n2')).toMatchObject({
       code: 1,
       stdout: '',

@@ -16,10 +16,17 @@ const isNeedy = (required: Requirement): boolean => required.ok && required.valu
 export const createPlanPodReader = (schedulerVersion: string | undefined): PodReader =>
   createPodReader({ needsFeatures: (pod) => schedulerVersion !== undefined && isNeedy(requiredForScheduling(pod, schedulerVersion)) });
 
-/** Also keeps what `checkDrain` reads. The scheduler's version may change, so every known feature counts, and none as retired. */
+/**
+ * Also keeps what `checkDrain` reads, except to look for room. The scheduler's version may change, so every known feature counts, and
+ * none as retired.
+ */
 export function createDrainCheckPodReader(): PodReader {
   const newest = registryFor('1.999.0');
-  return createPodReader({ keepsLocalVolumes: true, needsFeatures: (pod) => isNeedy(requiredForScheduling(pod, '1.0.0', newest)) });
+  return createPodReader({
+    keepsLocalVolumes: true,
+    keepsPlacement: false,
+    needsFeatures: (pod) => isNeedy(requiredForScheduling(pod, '1.0.0', newest)),
+  });
 }
 
 /** Whether two versions of a cached pod differ in more than their version. */

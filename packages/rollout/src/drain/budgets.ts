@@ -170,5 +170,5 @@ export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): P
 export const isServing = (pod: Pod): boolean =>
   pod.metadata?.deletionTimestamp === undefined && (pod.status?.phase ?? 'Running') === 'Running' && !isUnready(pod);
 
-const isExpected = ({ metadata, status }: Pod): boolean =>
+export const isExpected = ({ metadata, status }: Pod): boolean =>
   metadata?.deletionTimestamp === undefined && status?.phase !== 'Succeeded' && status?.phase !== 'Failed';

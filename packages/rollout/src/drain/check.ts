@@ -11,6 +11,7 @@ import { lastingBlocker, overriddenBudgets, bindingBlocker } from './override.js
 import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
+import { roomRisks } from './room/room.js';
 
 /** Which nodes `checkDrain` looks at, and what it may assume about their drain. */
 export interface DrainCheckOptions {
@@ -26,11 +27,13 @@ export interface DrainCheckOptions {
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
   /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the `volumes` of the objects. */
   readonly persistentVolumes?: readonly object[] | undefined;
+  /** Gets a sentence for each thing that the check did not consider or is unsure of. Show them with the result. Default: none. */
+  readonly onNote?: ((note: string) => void) | undefined;
 }
 
 /**
  * Lists the pods that a drain would disrupt or wait for, each with a reason and a remedy. Pass the objects of the whole cluster, since
- * replicas, jobs and features on other nodes count.
+ * replicas, jobs, features and free room on other nodes count.
  *
  * @throws TypeError if `nodeNames` contains a node that is not among the objects.
  * @example checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(({ effect }) => effect === 'blocks')
@@ -38,17 +41,21 @@ export interface DrainCheckOptions {
 export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptions): readonly DrainRisk[] {
   requireOptions('checkDrain', options, ['nodeNames']);
   requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
-  const cluster = readNodeObjects('checkDrain', objects);
+  const { persistentVolumes, policy, requiredFeatures = () => [], onNote } = options;
+  const given = readNodeObjects('checkDrain', objects);
+  const cluster = { ...given, volumes: readVolumes(persistentVolumes ?? given.volumes) };
   const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
   const unknown = options.nodeNames.find((name) => !known.has(name));
   if (unknown !== undefined) throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
   const facts = drainFacts(cluster, options);
   const podsByNode = groupBy(cluster.pods, nodeOf);
   const names = new Set(options.nodeNames);
-  const ofPods = [...names].flatMap((name) =>
-    risksOf(podsToDrain(selectedPods(podsByNode.get(name) ?? [], options.policy?.drainPodSelector)), facts),
-  );
-  return [...ofPods, ...jobRisks(cluster.pods, names, facts.now)];
+  const drains = new Map([...names].map((name) => [name, podsToDrain(selectedPods(podsByNode.get(name) ?? [], policy?.drainPodSelector))]));
+  return [
+    ...[...drains.values()].flatMap((pods) => risksOf(pods, facts)),
+    ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
+    ...jobRisks(cluster.pods, names, facts.now),
+  ];
 }
 
 /** The risks of pods that have to leave their node. */
@@ -61,10 +68,9 @@ export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly Drain
   );
 
 export function drainFacts(
-  { nodes, pods, budgets, volumes: given = [] }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
-  { drainTimeoutMilliseconds, now, requiredFeatures = () => [], persistentVolumes, policy }: Omit<DrainCheckOptions, 'nodeNames'> = {},
+  { nodes, pods, budgets, volumes = [] }: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>,
+  { drainTimeoutMilliseconds, now, requiredFeatures = () => [], policy }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
-  const volumes = persistentVolumes === undefined ? given : readVolumes(persistentVolumes);
   const podsByNode = groupBy(pods, nodeOf);
   const evictions = indexEvictions({
     nodes,

@@ -128,14 +128,14 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
 const addHost =
   "add or uncordon a node that fits the pod's selectors, tolerations and volumes; in an InPlacePool, drainPodSelector can let it stay";
 
-const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
+export const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
   asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));
 
 /** Any other pod may end by itself, and then needs no replacement. */
 export const isReplaced = ({ spec }: Pod): boolean => (spec?.restartPolicy ?? 'Always') === 'Always';
 
 /** The evictions that a budget allows when all its pods are healthy. Undefined if it has no current status, or is about to be replaced. */
-function mostAway(budget: PodDisruptionBudget): number | undefined {
+export function mostAway(budget: PodDisruptionBudget): number | undefined {
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
   const isKnown = expectedPods > 0 && desiredHealthy !== undefined && allowedBy(budget) !== undefined;
   return isKnown && !operators.isLiftedByEviction(budget) ? Math.max(0, expectedPods - desiredHealthy) : undefined;

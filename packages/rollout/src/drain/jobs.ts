@@ -1,7 +1,7 @@
 import { parseQuantity, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { limit, list, map, object, readAs, text } from '@gardener-inplace/node-state/internal';
-import { controllerOf, groupBy, isTerminating, listed, podName } from '../objects/helpers.js';
+import { controllerOf, counted, groupBy, isTerminating, listed, podName } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
 import { hasOwnMark, staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
@@ -29,27 +29,24 @@ const finiteKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/i;
 export interface JobOfPod {
   readonly kind: string;
   readonly name: string;
-  /** Labels that all its pods have. Empty if none is known. */
-  readonly labels: Readonly<Record<string, string>>;
 }
 
 /** Undefined for a pod that is simply replaced. */
 export function jobOf(pod: Pod): JobOfPod | undefined {
   const { labels = {}, annotations = {} } = pod.metadata ?? {};
-  const only = (keys: readonly string[]) => Object.fromEntries(keys.flatMap((key) => (labels[key] ? [[key, labels[key]]] : [])));
   const group = groupLabels.find(([, key]) => labels[key!]);
   if (group !== undefined) {
-    const shared = only(group.slice(1));
-    return { kind: group[0], name: Object.values(shared).join('-'), labels: shared };
+    const [kind, ...keys] = group;
+    return { kind, name: keys.flatMap((key) => labels[key] || []).join('-') };
   }
   const annotated = annotations[groupAnnotation];
-  if (annotated && !annotated.startsWith('podgroup-')) return { kind: 'pod group', name: annotated, labels: {} };
+  if (annotated && !annotated.startsWith('podgroup-')) return { kind: 'pod group', name: annotated };
   const owner = controllerOf(pod);
   if (owner === undefined || !((runsToCompletion(pod) && finiteKinds.test(owner.kind)) || owner.kind === 'RayCluster')) return undefined;
-  return { kind: owner.kind, name: owner.name, labels: only(['batch.kubernetes.io/job-name']) };
+  return { kind: owner.kind, name: owner.name };
 }
 
-export const isRunning = (pod: Pod): boolean => pod.status?.phase !== 'Pending' && !isTerminating(pod) && staysBecause(pod) === undefined;
+const isRunning = (pod: Pod): boolean => pod.status?.phase !== 'Pending' && !isTerminating(pod) && staysBecause(pod) === undefined;
 
 type Amounts = Readonly<Record<string, string | number>>;
 type Containers = readonly { readonly resources?: { readonly limits?: Amounts; readonly requests?: Amounts } }[];
@@ -77,8 +74,6 @@ export function deviceFields({ spec }: Pod): Required<DeviceFields> {
     resourceClaims: resourceClaims.map(({ resourceClaimName }) => (resourceClaimName === undefined ? {} : { resourceClaimName })),
   };
 }
-
-const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Such as `32 nvidia.com/gpu`. A claim that several pods share counts once. */
 function devicesOf(pods: readonly Pod[]): readonly string[] {

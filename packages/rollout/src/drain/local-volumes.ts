@@ -25,13 +25,16 @@ export const volumeList = list(
 /** Checks a caller's volumes. What is malformed is left out. */
 export const readVolumes = (found: unknown): readonly PersistentVolume[] => readAs<PersistentVolume[]>(found, volumeList).value ?? [];
 
+/** By `namespace/name` of the claim. */
+export const volumesByClaim = (volumes: readonly PersistentVolume[]): ReadonlyMap<string, PersistentVolume['spec']> =>
+  new Map(volumes.map(({ spec }) => [`${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`, spec]));
+
 /**
  * The claims of a pod whose volumes no other node can mount. Going by node affinity covers local volumes, CSI drivers for local disks,
  * and a zonal disk on the only node of its zone.
  */
 export function indexLocalClaims(volumes: readonly PersistentVolume[], nodes: readonly Node[]): (pod: Pod) => readonly string[] {
-  const specs = volumes.flatMap(({ spec }) => spec ?? []);
-  const byClaim = new Map(specs.map((spec) => [`${spec.claimRef?.namespace}/${spec.claimRef?.name}`, spec]));
+  const byClaim = volumesByClaim(volumes);
   const isLocal = (claim: string, pod: Pod): boolean => {
     const spec = byClaim.get(`${pod.metadata?.namespace}/${claim}`);
     const allowed = spec?.nodeAffinity?.required?.nodeSelectorTerms;

@@ -1,9 +1,9 @@
-// Which nodes could take a pod. Free capacity and the rules between pods are left to the scheduler, so only a "no" is certain.
-import { type LabelSelector, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
+// Which nodes could take a pod. Free capacity and the rules between pods are left to `room/`, so only a "no" is certain.
+import { type Condition, type LabelSelector, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 import { poolNodeOf } from '../node/pool-node.js';
 import { startingTaint } from '../node/taints.js';
-import { lazy, nameOf } from '../objects/helpers.js';
+import { findCondition, lazy, nameOf, podName } from '../objects/helpers.js';
 import { cordonTaint, tolerates } from './pods.js';
 
 type Requirements = NonNullable<LabelSelector['matchExpressions']>;
@@ -34,6 +34,26 @@ export const selects = ({ matchExpressions = [], matchFields = [] }: NodeSelecto
   matchExpressions.every((each) => meets(each, node.metadata?.labels)) &&
   matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
 
+/** Whether a node matches the pod's node selector and its required node affinity. */
+export function isSelectedBy(pod: Pod, node: Node): boolean {
+  const matchLabels = pod.spec?.nodeSelector;
+  if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) return false;
+  return requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => selects(term, node)) ?? true;
+}
+
+export const toleratesAll = ({ spec }: Pod, taints: readonly Taint[]): boolean =>
+  taints.every((taint) => spec?.tolerations?.some((each) => tolerates(each, taint)));
+
+/** Says that a pod has no node, with the scheduler's reason if that is known. A controller's cache does not keep it. */
+export function unplacedText(pod: Pod): string {
+  const message = schedulingFailure(pod)?.message?.replace(/\.? preemption: .*/s, '');
+  return `pod ${podName(pod)} has no node${message ? ` (the scheduler says: ${message.slice(0, longestQuote)})` : ' yet'}`;
+}
+
+const longestQuote = 500;
+
+export const schedulingFailure = (pod: Pod): Condition | undefined => (pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled'));
+
 /** The taints that keep pods off, without those that end with a running update. */
 export function lastingTaints(node: Node): readonly Taint[] {
   const { taints = [], unschedulable } = node.spec ?? {};
@@ -49,12 +69,8 @@ export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly
   const all = lazy(() => nodes().map((node) => ({ node, taints: lastingTaints(node) })));
   const known = new Map<string, readonly string[]>();
   return (pod) => {
-    const [{ nodeSelector: matchLabels = {}, tolerations = [] } = {}, terms] = [pod.spec, requiredAffinity(pod)?.nodeSelectorTerms];
-    const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean =>
-      matches({ matchLabels }, node.metadata?.labels ?? {}) &&
-      (terms?.some((term) => selects(term, node)) ?? true) &&
-      taints.every((taint) => tolerations.some((each) => tolerates(each, taint)));
-    const key = JSON.stringify([matchLabels, terms, tolerations]);
+    const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean => isSelectedBy(pod, node) && toleratesAll(pod, taints);
+    const key = JSON.stringify([pod.spec?.nodeSelector, requiredAffinity(pod), pod.spec?.tolerations]);
     const hosts = known.get(key) ?? all().flatMap((each) => (fits(each) ? nameOf(each.node) : []));
     known.set(key, hosts);
     return hosts;

@@ -2,13 +2,17 @@ import type { Pod } from '@gardener-inplace/api';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { readObject } from '../objects/read.js';
 import { deviceFields, groupAnnotation, jobOf } from './jobs.js';
+import { schedulingFailure } from './placement.js';
 import { safeToEvict } from './risks.js';
+import { placementFields } from './room/needs.js';
 import { trimPod } from './trim-pod.js';
 
 /** What `createPodReader` keeps beyond the fields of `trimPod`. */
 export interface PodReaderOptions {
   /** Keeps what `explain` and `checkDrain` read too: the names of local volumes, and the devices and age of jobs. Default: false. */
   readonly keepsLocalVolumes?: boolean | undefined;
+  /** Keeps what `checkDrain` needs to place a pod, and the scheduler's reason for `explain`. Default: as `keepsLocalVolumes`. */
+  readonly keepsPlacement?: boolean | undefined;
   /** Such a pod keeps what declared features are inferred from: its whole spec, and the device resources in its status. Default: none. */
   readonly needsFeatures?: ((pod: Pod) => boolean) | undefined;
 }
@@ -62,7 +66,8 @@ function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotation
  *
  * @example const read = createPodReader(); informer.on('update', (pod) => pods.set(pod.metadata.uid, read(pod)));
  */
-export function createPodReader({ keepsLocalVolumes, needsFeatures }: PodReaderOptions = {}): (pod: Pod) => CheckedObject<Pod> {
+export function createPodReader(options: PodReaderOptions = {}): (pod: Pod) => CheckedObject<Pod> {
+  const { keepsLocalVolumes, keepsPlacement = keepsLocalVolumes, needsFeatures } = options;
   const [shared, sharedNodeName] = [createInterner(), createInterner()];
   const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
     const local = keepsLocalVolumes ? localVolumesOf(pod) : [];
@@ -73,7 +78,11 @@ export function createPodReader({ keepsLocalVolumes, needsFeatures }: PodReaderO
   };
   return (pod) => {
     const checked = readObject('Pod', pod);
-    const { metadata = {}, spec = {}, status } = trimPod(checked);
+    const { metadata = {}, spec = {}, status: trimmed } = trimPod(checked);
+    const whole = keepsPlacement ? checked.value : undefined;
+    const failure = whole && schedulingFailure(whole);
+    const status = failure ? { ...trimmed, conditions: [...(trimmed?.conditions ?? []), failure] } : trimmed;
+    const affinity: object | undefined = Reflect.get(spec, 'affinity');
     const isNeedy = needsFeatures?.(pod) === true;
     const extraNodeAllocatableResources = isNeedy ? pod.status?.extraNodeAllocatableResources : undefined;
     const job = keepsLocalVolumes && checked.value && jobOf(checked.value) ? checked.value : undefined;
@@ -94,9 +103,10 @@ export function createPodReader({ keepsLocalVolumes, needsFeatures }: PodReaderO
             nodeName: sharedNodeName(spec.nodeName),
             tolerations: shared(spec.tolerations),
             nodeSelector: shared(spec.nodeSelector),
-            affinity: shared(Reflect.get(spec, 'affinity') as unknown),
+            affinity: shared(affinity),
             volumes: withLocalVolumes(spec.volumes, checked.value),
             ...(job && shared(deviceFields(job))),
+            ...(whole && shared(placementFields(whole, affinity))),
           },
       status: shared(
         extraNodeAllocatableResources || job

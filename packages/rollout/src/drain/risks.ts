@@ -23,6 +23,11 @@ export interface DrainRisk {
     /** Delays: the pod's PodDisruptionBudget allows no eviction at the moment. Fix: Get the other pods that it covers ready. */
     | 'BUDGET_USED_UP'
     /**
+     * Delays: the pod's PodDisruptionBudget will wait for a replacement that fits on no other node, so the drain will not end without more
+     * room. Fix: Add a node, or relax the pod's topology spread or its PodDisruptionBudget.
+     */
+    | 'NO_ROOM'
+    /**
      * Disrupts: the pod has a do-not-disturb annotation, which protects it for a limited time only. Fix: Hold the node, or set
      * `podHoldTimeout`.
      */

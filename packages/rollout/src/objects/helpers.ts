@@ -13,6 +13,8 @@ export const isTerminating = (object: { readonly metadata?: ObjectMeta }): boole
 
 export const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
 
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
 export function countOf<T>(items: readonly T[], isCounted: (item: T) => boolean): number {
   let found = 0;
   for (const item of items) if (isCounted(item)) found += 1;

@@ -17,7 +17,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 
 const requirements = list(object({ key: text, operator: text, values: list(text) }, ['key', 'operator']));
-const selector = object({ matchLabels: map(text), matchExpressions: requirements });
+export const selector = object({ matchLabels: map(text), matchExpressions: requirements });
 export const nodeSelector = object({ nodeSelectorTerms: list(object({ matchExpressions: requirements, matchFields: requirements })) });
 
 const containerStatuses = list(

@@ -15,7 +15,7 @@ import { crashedWithin, symptomOf } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
 import { PodLists, type PodSource } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
-import { readBudgetsOf, readEvicted, readFailing, readJobsOf, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
+import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
 
 export type { PodQuery, PodSource } from './pod-lists.js';
 
@@ -23,10 +23,10 @@ export type { PodQuery, PodSource } from './pod-lists.js';
 export interface PodQuestion {
   /**
    * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`: their `notes` and `evacuations` too.
-   * `drains`: the result of `checkDrain`.
+   * `drains`: the result of `checkDrain`, which needs all pods to know where there is room.
    */
   readonly about: 'reasons' | 'reports' | 'drains';
-  /** The name of a pool, or else of a node. Default: every pool, and for `drains` every node. */
+  /** The name of a pool, or else of a node. Default: every pool. */
   readonly subject?: string | undefined;
   /** The current time. */
   readonly now: string | Date;
@@ -44,6 +44,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   requireOptions('readNeededPods', question, ['about', 'now']);
   const { about, subject } = question;
   const now = requireTimestamp(question.now, 'readNeededPods: now');
+  if (about === 'drains') return source.list({});
   const nodes = objects.nodes.map((node) => poolNodeOf(readableNode(node)));
   const budgets = (objects.budgets ?? []).map(readableBudget);
   const lists = new PodLists(source, nodes.length);
@@ -54,15 +55,8 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
   const podsOn = (some: readonly PoolNode[]): readonly Pod[] => (lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods)));
 
-  const needsReplicas = about === 'drains' || (about === 'reports' && shown.some(({ isDriven }) => !isDriven));
+  const needsReplicas = about === 'reports' && shown.some(({ isDriven }) => !isDriven);
   if (needsReplicas) await lists.expectListsFor(members.length);
-  if (about === 'drains') {
-    await (subject === undefined ? lists.readAll() : lists.readNodes(namesOf(members)));
-    await readBudgetsOf(lists, podsOn(members), budgets, false);
-    await readReplicasOf(lists, podsOn(members));
-    await readJobsOf(lists, podsOn(members));
-    return lists.pods;
-  }
 
   const rolling = shown.filter(({ pending, progress }) => pending.length + progress.length > 0);
   const progress = rolling.flatMap((pool) => pool.progress);
@@ -95,7 +89,7 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
   if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
-  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets, true);
+  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets);
   if (needsReplicas) await readReplicasOf(lists, podsOn(members));
   await readFailing(lists, namesOf((node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined)));
   return lists.pods;

@@ -2,7 +2,6 @@ import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-in
 import { allowedBy, indexBudgets, isServing } from '../drain/budgets.js';
 import { replicatedBy } from '../drain/check.js';
 import { indexPods } from '../drain/disruptions.js';
-import { isRunning, jobOf } from '../drain/jobs.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
 import { staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
@@ -59,16 +58,6 @@ export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Pro
   await readWorkloads(lists, alone().map(ownerOf), new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])));
 }
 
-/** The other pods of the jobs that these belong to. Where no label is known to select them, the namespace stands in. */
-export function readJobsOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
-  const queries = pods.filter(isRunning).flatMap((pod) => {
-    const job = jobOf(pod);
-    const unfinished = 'status.phase!=Succeeded,status.phase!=Failed';
-    return job === undefined ? [] : { ...selected(pod.metadata?.namespace ?? '', { matchLabels: job.labels }), fieldSelector: unfinished };
-  });
-  return lists.read(queries);
-}
-
 const valuesPerList = 100;
 
 const inParts = <T>(items: readonly T[]): readonly (readonly T[])[] =>
@@ -115,11 +104,11 @@ function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[
   });
 }
 
-/** The pods of budgets that cover these: to compute a status that is not current, and with `namesLacking` to name the unhealthy ones. */
-export function readBudgetsOf(lists: PodLists, pods: readonly Pod[], budgets: readonly PodDisruptionBudget[], namesLacking: boolean) {
+/** The pods of budgets that cover these: to compute a status that is not current, and to name the unhealthy ones. */
+export function readBudgetsOf(lists: PodLists, pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]) {
   const isLacking = ({ status: { currentHealthy = 0, expectedPods = 0 } = {} }: PodDisruptionBudget) => currentHealthy < expectedPods;
   const isNeeded = (budget: PodDisruptionBudget): boolean =>
-    allowedBy(budget) === undefined || (namesLacking && allowedBy(budget) === 0 && isLacking(budget));
+    allowedBy(budget) === undefined || (allowedBy(budget) === 0 && isLacking(budget));
   const needed = lists.isComplete ? [] : pods.flatMap(indexBudgets(budgets.filter(isNeeded)));
   return lists.read(podsOfEach(needed), usualReplicas);
 }

@@ -150,15 +150,31 @@ describe.each(draining)('%s', (kind) => {
     });
     pool.after(0);
     Object.assign(pool, { pods: [...pool.pods, replica('web1', '')], budgets: [budget(4, 1)] }).after(121);
-    expect(pool.said()).toContain('no node has room for pod apps/web1');
+    expect(pool.said()).toContain('pod apps/web1 has no node yet');
     expect(statesAfter(Object.assign(pool, { pods, budgets: [budget(4)] }), 1, 5000)).toEqual(['', '']);
     change(pool);
     expect(pool.stateAfter(0)).toMatch(/^away \d$/);
   });
 
+  it("quotes the scheduler's reason while a drain waits for a replacement", () => {
+    const pool = Object.assign(poolOf(kind, [replica('web1'), replica('web2')]), {
+      budgets: [budget(2)],
+      otherNodes: [spare()],
+      refusal: (pod: string) => (pod === 'web1' ? undefined : 'no'),
+    });
+    pool.after(0);
+    const message = '0/2 nodes are available: 1 Insufficient cpu. preemption: no victims.';
+    const pending = {
+      ...replica('web3', ''),
+      status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', message }] },
+    };
+    Object.assign(pool, { pods: [...pool.pods, pending], budgets: [budget(2, 1)] }).after(1);
+    expect(pool.said()).toContain('pod apps/web3 has no node (the scheduler says: 0/2 nodes are available: 1 Insufficient cpu)');
+  });
+
   it('does not begin while a budget waits for a pod that has no node', () => {
     const pool = Object.assign(poolOf(kind, [replica('web1'), replica('web2', '')]), { budgets: [budget(2, 1)], otherNodes: [spare()] });
-    expect([pool.stateAfter(0), pool.said()]).toEqual(['', expect.stringContaining('no node has room for pod apps/web2')]);
+    expect([pool.stateAfter(0), pool.said()]).toEqual(['', expect.stringContaining('pod apps/web2 has no node yet')]);
     expect(Object.assign(pool, { pods: [replica('web1'), replica('web2', 'spare')] }).stateAfter(0)).toBe('away 1');
   });
 

@@ -60,7 +60,11 @@ export class Controlled extends Rollout {
   }
 
   report(): Report {
-    return explain(this.snapshot(), this.policy, this.time());
+    const snapshot = this.snapshot();
+    // Unlike the controller, the plugin keeps what the scheduler says about a pod.
+    const placed = snapshot.otherPods!.filter(({ spec }) => spec?.nodeName);
+    const otherPods = [...placed, ...this.pods.filter(({ spec }) => !spec?.nodeName)];
+    return explain({ ...snapshot, otherPods }, this.policy, this.time());
   }
 
   forecast(): RolloutForecast {

@@ -11,7 +11,7 @@ import { controllerOf, listed, memoized } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
-import { setbackBlocker, unplacedPod } from './setbacks.js';
+import { setbackBlocker, unplacedClause } from './setbacks.js';
 
 export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   if (each.settings.isDrainForced === true) return undefined;
@@ -79,11 +79,9 @@ function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | u
   if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) return undefined;
   const found = rollout.disruptions
     .on(name)
-    .find((eviction) => controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedPod(rollout, eviction));
+    .find((eviction) => controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedClause(rollout, eviction));
   const help = 'add a node or make room for that pod';
-  return (
-    found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}, and no node has room for pod ${unplacedPod(rollout, found)}`, { help })
-  );
+  return found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}${unplacedClause(rollout, found)}`, { help });
 }
 
 export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {

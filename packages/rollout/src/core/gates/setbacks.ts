@@ -5,7 +5,7 @@ import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-st
 import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { isFailing } from '../../drain/force.js';
-import { lastingTaints } from '../../drain/placement.js';
+import { lastingTaints, unplacedText } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -22,10 +22,13 @@ export interface StuckPod {
   readonly eviction?: Eviction | undefined;
 }
 
-/** A pod of a used-up budget that the scheduler has not placed. */
-export function unplacedPod({ unplaced }: RolloutContext, eviction: Eviction | undefined): string | undefined {
+/** Names a pod of a used-up budget that the scheduler has not placed, as a clause to add to the refusal. Empty if there is none. */
+export function unplacedClause(
+  { unplaced }: Pick<RolloutContext, 'unplaced'>,
+  eviction: (Pick<Eviction, 'budgets'> & { readonly blocker: { readonly code: string } | undefined }) | undefined,
+): string {
   const found = eviction?.blocker?.code === 'BUDGET_USED_UP' ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod)) : undefined;
-  return found && podName(found);
+  return found === undefined ? '' : `, and ${unplacedText(found)}`;
 }
 
 /** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */
@@ -35,7 +38,7 @@ export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: s
   const [budget] = eviction?.budgets ?? [];
   const wasClosed = Date.parse(exhaustedSince(budget ?? {}) ?? '') < Date.parse(drainStartOf(each)!) - clocksDifferByMilliseconds;
   const isSelfMade = eviction?.blocker?.code === 'BUDGET_USED_UP' && !wasClosed;
-  const room = isSelfMade && unplacedPod(rollout, eviction) ? roomAround(rollout, each.name, budget!, rollout.now) : undefined;
+  const room = isSelfMade && unplacedClause(rollout, eviction) ? roomAround(rollout, each.name, budget!, rollout.now) : undefined;
   const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
   const obstacle: Obstacle = { pod: podName(pod), ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }) };
   // The rest grows with each attempt at the same obstacle, whichever node made it.

@@ -15,7 +15,7 @@ import type { RolloutNode } from '../node.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/kept-slots.js';
 import { awaitedTrial } from '../steps/call-off.js';
-import { type Drain, drainOf, whyStuck } from '../steps/drain.js';
+import { blamedPod, type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 import { allAwaitTheirTurn, inTurn } from './budget-turns.js';
 
@@ -106,8 +106,9 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   const end =
     plan.asksUntil === undefined || ordinary !== undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
   const refused = plan.force === undefined ? refusal : undefined;
-  const blocker = plan.force === undefined ? stuck[0]?.eviction?.blocker : undefined;
-  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, stuck[0]!, refused)}${end}`, ordinary ?? blocker);
+  const blamed = blamedPod(rollout, stuck);
+  const blocker = plan.force === undefined ? blamed?.eviction?.blocker : undefined;
+  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, blamed!, refused)}${end}`, ordinary ?? blocker);
   if (refused !== undefined) {
     const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
     return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);

@@ -11,7 +11,7 @@ import { leftAttached, leftInUse } from '../../drain/volumes.js';
 import { findCondition, isTerminating, podName } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
-import { newSetback, type StuckPod, unplacedPod } from '../gates/setbacks.js';
+import { newSetback, type StuckPod, unplacedClause } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
@@ -144,7 +144,7 @@ function drainOfPods(rollout: RolloutContext, each: RolloutNode, since: string):
   const standsStill = stuck.length > 0 && stuck.length === asked.length;
   const givesBack = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !endsByForce;
   if (givesBack && time > deadline && (standsStill || time > clock.windowEnd)) {
-    const blamed = time > clock.windowEnd ? undefined : (stuck.find(({ eviction }) => unplacedPod(rollout, eviction)) ?? stuck[0]);
+    const blamed = time > clock.windowEnd ? undefined : blamedPod(rollout, stuck);
     const givenUp = blamed === undefined ? 'the drain has outlasted its window' : whyStuck(rollout, blamed, refusal);
     return { ...drain, plan: { ...plan, isDrained: false, evict: [], givenUp }, setback: newSetback(rollout, each, givenUp, blamed) };
   }
@@ -162,11 +162,14 @@ const withGrace = ({ end, remove, ...plan }: DrainPlan): DrainPlan => ({
   remove: remove.filter(isTerminating),
 });
 
+/** Of several refusals, one whose budget waits for a pod without a node says most. */
+export const blamedPod = (rollout: RolloutContext, stuck: readonly StuckPod[]): StuckPod | undefined =>
+  stuck.find(({ eviction }) => unplacedClause(rollout, eviction)) ?? stuck[0];
+
 /** A budget may be only part of the story: a webhook is asked before it. */
 export function whyStuck(rollout: RolloutContext, { cause, eviction }: StuckPod, refusal: DrainNote['refusal']): string {
-  const unplaced = unplacedPod(rollout, eviction);
   const quote = eviction && refusal && isTelling(refusal) ? `; pod ${refusal.pod}: ${refusal.detail}` : '';
-  return `${cause}${unplaced === undefined ? '' : `, and no node has room for pod ${unplaced}`}${quote}`;
+  return `${cause}${unplacedClause(rollout, eviction)}${quote}`;
 }
 
 /**

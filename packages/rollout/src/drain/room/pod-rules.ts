@@ -1,0 +1,145 @@
+// The required rules between pods, as kube-scheduler's plugins PodTopologySpread and InterPodAffinity filter by them.
+import type { LabelSelector, Pod } from '@gardener-inplace/api';
+import { groupBy, matches } from '@gardener-inplace/api/helpers';
+import { lazy, memoized, own } from '../../objects/helpers.js';
+import { isSelectedBy, requiredAffinity, toleratesAll } from '../placement.js';
+import type { Effort, Host } from './hosts.js';
+import { type AntiAffinity, antiAffinityOf, type Spread } from './needs.js';
+
+/** Where the pods are at one moment of a drain. */
+export interface Layout {
+  readonly drained: Host;
+  readonly hostOf: (pod: Pod) => Host | undefined;
+}
+
+/** Why a host may not take the pod. */
+type Rule = (host: Host) => string | undefined;
+
+const namespaceOf = ({ metadata }: Pod): string => metadata?.namespace ?? '';
+const labelsOf = ({ metadata }: Pod) => metadata?.labels ?? {};
+
+/** Stands for all namespaces in an index. */
+const anywhere = '*';
+const namespaceName = 'kubernetes.io/metadata.name';
+
+const keysOf = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): readonly string[] => [
+  ...Object.keys(matchLabels),
+  ...matchExpressions.map(({ key }) => key),
+];
+
+/** A label that every selected pod has, with its possible values. */
+function requiredLabel({ matchLabels = {}, matchExpressions = [] }: LabelSelector) {
+  const [first] = Object.entries(matchLabels);
+  return first === undefined ? matchExpressions.find(({ operator }) => operator === 'In') : { key: first[0], values: [first[1]] };
+}
+
+/** Of a namespace, only the name is known. */
+export const needsNamespaceLabels = ({ namespaceSelector }: AntiAffinity): boolean =>
+  keysOf(namespaceSelector).some((key) => key !== namespaceName);
+
+function namespacesOf({ namespaces = [], namespaceSelector }: AntiAffinity, owner: Pod): readonly string[] {
+  if (namespaceSelector !== undefined) return [anywhere];
+  return namespaces.length > 0 ? namespaces : [namespaceOf(owner)];
+}
+
+function isInScope(term: AntiAffinity, pod: Pod): boolean {
+  if (term.namespaceSelector === undefined || term.namespaces?.includes(namespaceOf(pod))) return true;
+  return !needsNamespaceLabels(term) && matches(term.namespaceSelector, { [namespaceName]: namespaceOf(pod) });
+}
+
+/** The pods of a namespace that a selector selects. An absent selector selects none. */
+export type PodFinder = (namespace: string, selector: LabelSelector | undefined) => readonly Pod[];
+
+export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
+  const byNamespace = lazy(() => groupBy(pods, namespaceOf));
+  const within = (namespace: string): readonly Pod[] => (namespace === anywhere ? pods : (byNamespace().get(namespace) ?? []));
+  const byValue = memoized((namespace: string) => memoized((key: string) => groupBy(within(namespace), (pod) => own(labelsOf(pod), key))));
+  const known = new Map<string, readonly Pod[]>();
+  function find(namespace: string, selector: LabelSelector): readonly Pod[] {
+    const label = requiredLabel(selector);
+    const some = label ? [...new Set(label.values)].flatMap((value) => byValue(namespace)(label.key).get(value) ?? []) : within(namespace);
+    effort.steps += some.length;
+    return some.filter((pod) => matches(selector, labelsOf(pod)));
+  }
+  return (namespace, selector) => {
+    if (selector === undefined) return [];
+    const key = JSON.stringify([namespace, selector]);
+    const found = known.get(key) ?? find(namespace, selector);
+    known.set(key, found);
+    effort.steps += found.length;
+    return found;
+  };
+}
+
+/** Anti-affinity works both ways: a pod also stays away from those that ask to be kept from it. */
+export function indexAntiAffinity(pods: readonly Pod[], find: PodFinder, effort: Effort): (pod: Pod, layout: Layout) => readonly Rule[] {
+  const avoidedBy = (owner: Pod, term: AntiAffinity): readonly Pod[] =>
+    namespacesOf(term, owner).flatMap((namespace) => find(namespace, term.labelSelector).filter((pod) => isInScope(term, pod)));
+  const keptFrom = new Map<Pod, { readonly topologyKey: string; readonly others: readonly Pod[] }[]>();
+  const stated = pods.flatMap((owner) => antiAffinityOf(owner).map((term) => ({ owner, term })));
+  for (const alike of groupBy(stated, ({ owner, term }) => JSON.stringify([namespaceOf(owner), term])).values()) {
+    const [{ owner, term }] = alike;
+    const owners = { topologyKey: term.topologyKey, others: alike.map((each) => each.owner) };
+    const avoided = { topologyKey: term.topologyKey, others: avoidedBy(owner, term) };
+    for (const pod of owners.others) keptFrom.set(pod, (keptFrom.get(pod) ?? []).concat(avoided));
+    for (const pod of avoided.others) keptFrom.set(pod, (keptFrom.get(pod) ?? []).concat(owners));
+  }
+  return (pod, { hostOf }) =>
+    (keptFrom.get(pod) ?? []).map(({ topologyKey, others }): Rule => {
+      effort.steps += others.length;
+      const taken = new Set(others.map((other) => own(hostOf(other)?.labels, topologyKey)));
+      taken.delete(undefined);
+      return ({ labels }) => (taken.has(own(labels, topologyKey)) ? 'pod anti-affinity' : undefined);
+    });
+}
+
+function selectorOf({ labelSelector, matchLabelKeys = [] }: Spread, pod: Pod): LabelSelector | undefined {
+  if (labelSelector === undefined || matchLabelKeys.length === 0) return labelSelector;
+  const shared = Object.entries(labelsOf(pod)).filter(([key]) => matchLabelKeys.includes(key));
+  return { ...labelSelector, matchLabels: { ...labelSelector.matchLabels, ...Object.fromEntries(shared) } };
+}
+
+export const spreadRefusal = 'its required topology spread';
+
+export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Effort) {
+  const domainsOf = memoized((key: string) => groupBy(hosts, ({ labels }) => own(labels, key)));
+  const domainCounts = new Map<string, number>();
+
+  function ruleOf(spread: Spread, pod: Pod, keys: readonly string[], { drained, hostOf }: Layout): Rule {
+    const { topologyKey, maxSkew, minDomains = 1 } = spread;
+    const honorsSelector = spread.nodeAffinityPolicy !== 'Ignore';
+    const honorsTaints = spread.nodeTaintsPolicy === 'Honor';
+    function countedBefore(host: Host): boolean {
+      effort.steps += 1;
+      if (honorsSelector && !isSelectedBy(pod, host.node)) return false;
+      if (honorsTaints && !toleratesAll(pod, host.taints)) return false;
+      return keys.every((key) => own(host.labels, key) !== undefined);
+    }
+    const counts = (host: Host): boolean => !(honorsTaints && host === drained) && countedBefore(host);
+
+    const domains = domainsOf(topologyKey);
+    const { nodeSelector, tolerations = [] } = pod.spec ?? {};
+    const key = JSON.stringify([topologyKey, keys, honorsSelector && [nodeSelector, requiredAffinity(pod)], honorsTaints && tolerations]);
+    const domainsBefore = domainCounts.get(key) ?? [...domains.values()].filter((some) => some.some(countedBefore)).length;
+    domainCounts.set(key, domainsBefore);
+    const losesDomain = honorsTaints && countedBefore(drained) && !domains.get(drained.labels[topologyKey]!)!.some(counts);
+    const domainCount = domainsBefore - Number(losesDomain);
+
+    const selector = selectorOf(spread, pod);
+    // Unlike everywhere else, an empty selector counts no pod.
+    const selected = keysOf(selector).length === 0 ? [] : find(namespaceOf(pod), selector);
+    const podsIn = groupBy(selected.map(hostOf), (host) => (host && counts(host) ? host.labels[topologyKey] : undefined));
+    const hasEmptyDomain = podsIn.size < Math.max(domainCount, minDomains);
+    const fewest = hasEmptyDomain ? 0 : [...podsIn.values()].reduce((least, { length }) => Math.min(least, length), Infinity);
+    const most = fewest + maxSkew - Number(selected.includes(pod));
+    return ({ labels }) => {
+      const domain = own(labels, topologyKey);
+      return domain === undefined || (podsIn.get(domain)?.length ?? 0) > most ? spreadRefusal : undefined;
+    };
+  }
+
+  return (pod: Pod, spreads: readonly Spread[], layout: Layout): readonly Rule[] => {
+    const keys = spreads.map(({ topologyKey }) => topologyKey);
+    return spreads.map((spread) => ruleOf(spread, pod, keys, layout));
+  };
+}

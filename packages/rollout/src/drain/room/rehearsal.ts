@@ -1,0 +1,87 @@
+// Plays the drain of one node: evict what the budgets allow, place the replacements, and repeat until nothing moves.
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { controllerOf } from '../../objects/helpers.js';
+import { allowedBy } from '../budgets.js';
+import type { Refusals, Scheduler } from './scheduler.js';
+
+/** A pod that needs another node. */
+export interface Move {
+  readonly pod: Pod;
+  /** The budget that gains an eviction once the pod runs again. */
+  readonly budget: PodDisruptionBudget | undefined;
+  /** Whether that budget must allow it to leave. */
+  readonly isGuarded: boolean;
+}
+
+export interface Outcome {
+  /** The pods whose replacement found no node. */
+  readonly unplaced: readonly (Move & { readonly refusals: Refusals })[];
+  /** The pods that are still on the node, because their budget waits for one of those. */
+  readonly stuck: readonly (Move & { readonly refusals: Refusals })[];
+}
+
+/** The evictions that a budget allows now. Negative if it has to regain several pods first. */
+export function slackOf(budget: PodDisruptionBudget): number {
+  const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
+  return allowedBy(budget) || Math.min(0, currentHealthy - desiredHealthy);
+}
+
+export function rehearse(moves: readonly Move[], scheduler: Scheduler): Outcome {
+  const slacks = new Map(moves.map(({ budget }) => [budget, budget ? slackOf(budget) : Infinity]));
+  const staying = new Set(moves);
+  const pending = new Map<Move, Refusals | undefined>();
+
+  function evict(move: Move): boolean {
+    const { pod, budget, isGuarded } = move;
+    if (isGuarded && slacks.get(budget)! <= 0) return false;
+    if (isGuarded) slacks.set(budget, slacks.get(budget)! - 1);
+    staying.delete(move);
+    scheduler.remove(pod);
+    if (controllerOf(pod) !== undefined) pending.set(move, undefined);
+    return true;
+  }
+
+  function place(move: Move): boolean {
+    const refusals = scheduler.place(move.pod);
+    pending.set(move, refusals);
+    if (refusals !== undefined) return false;
+    pending.delete(move);
+    slacks.set(move.budget, slacks.get(move.budget)! + 1);
+    return true;
+  }
+
+  for (let hasMoved = true; hasMoved;) {
+    const evicted = [...staying].filter(evict);
+    const placed = [...pending.keys()].filter(place);
+    hasMoved = evicted.length + placed.length > 0;
+  }
+  const unplaced = [...pending].map(([move, refusals]) => ({ ...move, refusals: refusals! }));
+  const stuck = [...staying].flatMap((move) => {
+    const awaited = unplaced.find(({ budget }) => budget === move.budget);
+    return awaited === undefined ? [] : { ...move, refusals: awaited.refusals };
+  });
+  return { unplaced, stuck };
+}
+
+/** The same numbers between 0 and 1 for every drain, so that a check can be repeated. Park and Miller's generator. */
+function fixedSequence(): () => number {
+  const modulus = 2 ** 31 - 1;
+  let state = 123_456_789;
+  return () => (state = (state * 48_271) % modulus) / modulus;
+}
+
+const rehearsals = 16;
+
+/** Where room is short, the order of the pods and the choice of their nodes decide. Neither can be known, so several are tried. */
+export function rehearseSeveral(moves: readonly Move[], schedulerOf: (random: () => number) => Scheduler): readonly Outcome[] {
+  const random = fixedSequence();
+  const outcomes: Outcome[] = [];
+  while (outcomes.length < rehearsals) {
+    const ranks = new Map(moves.map((move) => [move, (move.pod.spec?.priority ?? 0) + random()]));
+    const ordered = moves.toSorted((a, b) => ranks.get(b)! - ranks.get(a)!);
+    const scheduler = schedulerOf(random);
+    outcomes.push(rehearse(ordered, scheduler));
+    if (!scheduler.wasTight()) break;
+  }
+  return outcomes;
+}

@@ -1,0 +1,165 @@
+// Whether the pods of a node find room elsewhere. This is a forecast, so only `checkDrain` asks, and no plan depends on it.
+import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { groupBy } from '@gardener-inplace/api/helpers';
+import { counted, countOf, isTerminating, listed, nameOf, podName } from '../../objects/helpers.js';
+import { budgetName, isExpected } from '../budgets.js';
+import { asks, isReplaced, mostAway } from '../evictions.js';
+import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
+import { toleratesCordon } from '../pods.js';
+import type { DrainFacts, DrainRisk } from '../risks.js';
+import { claimsOf } from '../volumes.js';
+import { hostOf } from './hosts.js';
+import { antiAffinityOf, isReadable } from './needs.js';
+import { indexByLabel, needsNamespaceLabels, spreadRefusal } from './pod-rules.js';
+import { type Move, type Outcome, rehearse, rehearseSeveral, slackOf } from './rehearsal.js';
+import { createSchedulers, type Refusals, type SchedulerFacts } from './scheduler.js';
+
+export interface RoomQuestion {
+  readonly nodes: readonly Node[];
+  readonly pods: readonly Pod[];
+  readonly volumes: readonly PersistentVolume[];
+  readonly requiredFeatures: (pod: Pod) => readonly string[];
+  /** By node, the pods that its drain evicts. */
+  readonly drains: ReadonlyMap<string, readonly Pod[]>;
+  readonly onNote: ((note: string) => void) | undefined;
+}
+
+/** A few seconds of work. Only thousands of nodes that are nearly all full need more. */
+const maximumSteps = 10_000_000;
+/** A drain is said not to end if this share of its rehearsals do not. */
+const nearlyAll = 0.75;
+
+const neverConsidered =
+  'not considered: an autoscaler, preemption, pod affinity, device claims, limits on attached volumes, quotas, webhooks, other schedulers, ' +
+  'and other drains at the same time';
+
+export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly DrainRisk[] {
+  const { nodes, onNote } = question;
+  // A single node may be all that the caller has saved of a cluster.
+  if (nodes.length < 2) {
+    onNote?.('room for the pods was not checked, because no other node is known');
+    return [];
+  }
+  const cluster = clusterOf(question);
+  const schedulerOf = createSchedulers(cluster);
+  const drains = [...question.drains].map(([name, pods]) => ({ name, moves: movesOf(pods, cluster, facts) }));
+  const byDanger = groupBy(drains, ({ moves }) => needsReplacements(moves));
+  const risks: DrainRisk[] = [];
+  const doubtful: string[] = [];
+  const skipped: string[] = [];
+  let pending: Outcome['unplaced'][number] | undefined;
+  const isUntold = ({ pod }: Move): boolean => Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
+
+  for (const { name, moves } of byDanger.get(true) ?? []) {
+    if (cluster.effort.steps > maximumSteps) {
+      skipped.push(name);
+      continue;
+    }
+    const outcomes = rehearseSeveral(moves, (random) => schedulerOf(cluster.hostNamed(name)!, random));
+    const hangs = outcomes.map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod))).filter(({ length }) => length > 0);
+    if (hangs.length >= nearlyAll * outcomes.length) risks.push(...risksOf(name, hangs[0]!, facts));
+    else if (hangs.length > 0) doubtful.push(name);
+    else pending ??= outcomes[0]!.unplaced.find(isUntold);
+  }
+  if (onNote === undefined) return risks;
+
+  // The other drains end anyway. One example shows that their pods may still lack room.
+  for (const { name, moves } of byDanger.get(false) ?? []) {
+    if (pending !== undefined) break;
+    if (cluster.effort.steps > maximumSteps) skipped.push(name);
+    else pending = rehearse(moves, schedulerOf(cluster.hostNamed(name)!)).unplaced.find(isUntold);
+  }
+  if (doubtful.length > 0)
+    onNote(`the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`);
+  if (pending !== undefined) {
+    const { pod, refusals } = pending;
+    onNote(`some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`);
+  }
+  if (skipped.length > 0) onNote(`room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`);
+  for (const gap of gapsOf(
+    cluster,
+    drains.flatMap(({ moves }) => moves),
+  ))
+    onNote(`not considered: ${gap}`);
+  onNote(neverConsidered);
+  return risks;
+}
+
+function clusterOf({ nodes, pods: all, volumes, requiredFeatures }: RoomQuestion): SchedulerFacts {
+  const effort = { steps: 0 };
+  const pods = all.filter(isExpected);
+  const byNode = groupBy(pods, ({ spec }) => spec?.nodeName);
+  const podsOn = (name: string): readonly Pod[] => byNode.get(name) ?? [];
+  const hosts = nodes.map((node) => hostOf(node, podsOn(nameOf(node))));
+  const byName = new Map(hosts.map((host) => [host.name, host]));
+  const hostNamed = (name: string) => byName.get(name);
+  return { hosts, hostNamed, pods, podsOn, find: indexByLabel(pods, effort), volumes: volumesByClaim(volumes), requiredFeatures, effort };
+}
+
+const podsUnder = ({ metadata, spec }: PodDisruptionBudget, { find }: SchedulerFacts): readonly Pod[] =>
+  find(metadata?.namespace ?? '', spec?.selector);
+
+const budgetsIn = (moves: readonly Move[]): readonly PodDisruptionBudget[] => [...new Set(moves.flatMap(({ budget }) => budget ?? []))];
+
+/** The pods that leave, and those that their budgets are waiting for already. A pod that tolerates the cordon can come back. */
+function movesOf(pods: readonly Pod[], cluster: SchedulerFacts, { budgetsOf }: DrainFacts): readonly Move[] {
+  const leaving = pods
+    .filter((pod) => !isTerminating(pod) && !toleratesCordon(pod))
+    .map((pod): Move => {
+      const [only, another] = isReplaced(pod) ? budgetsOf(pod) : [];
+      // More room does not help against a budget that never allows an eviction.
+      const budget = only && !another && mostAway(only) ? only : undefined;
+      return { pod, budget, isGuarded: budget !== undefined && asks(pod, [budget]) };
+    });
+  const lacking = budgetsIn(leaving).filter((budget) => slackOf(budget) < mostAway(budget)!);
+  const awaited = lacking.flatMap((budget) =>
+    podsUnder(budget, cluster).flatMap((pod) => (pod.spec?.nodeName ? [] : { pod, budget, isGuarded: false })),
+  );
+  return [...awaited, ...leaving];
+}
+
+/** Whether the drain has to wait for a replacement before its last eviction. */
+function needsReplacements(moves: readonly Move[]): boolean {
+  const guarded = groupBy(moves, ({ budget, isGuarded }) => (isGuarded ? budget : undefined));
+  return [...guarded].some(([budget, { length }]) => length > slackOf(budget));
+}
+
+const textOf = (refusals: Refusals): string => [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
+
+/** One for each budget. */
+function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMilliseconds = Infinity }: DrainFacts): readonly DrainRisk[] {
+  const unless = drainTimeoutMilliseconds < Infinity ? ', until it times out and deletes the pod' : '';
+  return [...groupBy(stuck, ({ budget }) => budget)].map(([budget, [{ pod, refusals }]]) => ({
+    node,
+    pod: podName(pod),
+    kind: 'NO_ROOM',
+    effect: 'delays',
+    detail:
+      `cannot leave: its disruption budget ${budgetName(budget)} waits for a replacement that fits on no other node (${textOf(refusals)}), ` +
+      `so the drain will not end without more room${unless}`,
+    help: refusals.has(spreadRefusal)
+      ? 'add a node or relax the spread; a cordoned node counts for it unless it has nodeTaintsPolicy: Honor'
+      : 'add a node or make room for the pod, or let its budget allow more disruptions',
+  }));
+}
+
+/** What the objects themselves show to be missing. */
+function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
+  const { hosts, hostNamed, pods, volumes } = cluster;
+  const nodeNames = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
+  const lacksPods = (budget: PodDisruptionBudget): boolean => (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster).length;
+  const gap = (count: number, noun: string, sentence: (some: string) => string) => (count === 0 ? [] : sentence(counted(count, noun)));
+  const unknownNodes = countOf([...nodeNames], (name) => name !== '' && hostNamed(name) === undefined);
+  const unknownSizes = countOf(hosts, ({ allocatable }) => allocatable === undefined);
+  const unreadablePods = countOf(pods, (pod) => !isReadable(pod));
+  const unknownVolumes = countOf(moves, ({ pod }) => claimsOf(pod).some((claim) => !volumes.has(claim)));
+  const byNamespaceLabels = countOf(pods, (pod) => antiAffinityOf(pod).some(needsNamespaceLabels));
+  return [
+    gap(unknownNodes, 'node', (some) => `${some} that pods run on, but that could not be read`),
+    gap(countOf(budgetsIn(moves), lacksPods), 'disruption budget', (some) => `pods of ${some} that could not be read`),
+    gap(unknownSizes, 'node', (some) => `the size of ${some} without a readable status.allocatable`),
+    gap(unreadablePods, 'pod', (some) => `the requests and rules of ${some} with an incomplete or malformed spec`),
+    gap(unknownVolumes, 'pod', (some) => `the PersistentVolumes of ${some}, which could not be read`),
+    gap(byNamespaceLabels, 'pod', (some) => `the anti-affinity of ${some}, where it selects namespaces by label`),
+  ].flat();
+}
