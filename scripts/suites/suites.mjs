@@ -80,9 +80,9 @@ export const suites = [
   },
   {
     name: 'e2e',
-    after: '`declared-features`, `admission`, `simulation`, chart',
+    after: '`declared-features`, `admission`, `simulation`, `checkDrain`, chart',
     command:
-      'npm run e2e -- declared-features manifests webhook-down drain shell-agent prometheus monitoring chart helm-wait life --require',
+      'npm run e2e -- declared-features manifests webhook-down drain drain-check shell-agent prometheus monitoring chart helm-wait life --require',
     needsConda: true,
     builds: [controlPlane],
   },

@@ -18,7 +18,7 @@ import { measure } from './measure.js';
 import { planGrowth } from './plan-growth/plan-growth.js';
 import { dumpRows, dumps } from './plugin/dumps.js';
 import { installedSize, lightnessRows, validateStart } from './plugin/lightness.js';
-import { downloadedBytes, readRows, serverMemory } from './plugin/reads.js';
+import { downloadedBytes, drainCheckTime, readRows, serverMemory } from './plugin/reads.js';
 import type { Row } from './row.js';
 
 const usage = `usage: npm run bench -- [--json] [--smoke] [--only TEXT]
@@ -71,6 +71,7 @@ const measurements: readonly (readonly [readonly string[], boolean, Measurement]
   [[lightnessRows.start], isLong, validateStart],
   [[readRows.bytes], true, downloadedBytes],
   [[readRows.memory], isLong, serverMemory],
+  [[readRows.time], isLong, drainCheckTime],
   [Object.values(dumpRows), true, () => dumps(values.smoke)],
   [[rolloutTimeRow], isLong, rolloutTimes],
   [[totalWorkRow], isLong, timesAgainstWork],

@@ -16,14 +16,15 @@ export const templateHashOf = (app: number): string => `f${app}`;
 export const placeOf = (pod: number, nodes: number): number => (Math.imul(pod + 1, 0x9e3779b1) >>> 0) % nodes;
 
 /** Every tenth node is in `pool-0`. */
-export function node(index: number, isRolling: boolean): Node {
+export function node(index: number, isRolling: boolean, isFull = false): Node {
   const { metadata, status, ...rest } = nodeAt(index) as Node;
   const images = Array.from({ length: 30 }, (_, each) => (index * 7 + each * 13) % 400).map((image) => ({
     names: [`registry.example/app-${image}@sha256:${hashOf(`image ${image}`)}`, `registry.example/app-${image}:1.2.3`],
     sizeBytes: 123_456_789 + image,
   }));
   const labels = { ...metadata?.labels, ...(isRolling && index % 10 === 0 && { [marks.candidate]: 'true' }) };
-  return { apiVersion: 'v1', kind: 'Node', ...rest, metadata: { ...metadata, labels }, status: { ...status, images } } as Node;
+  const allocatable = { ...status?.allocatable, ...(isFull && { cpu: '1' }) };
+  return { apiVersion: 'v1', kind: 'Node', ...rest, metadata: { ...metadata, labels }, status: { ...status, images, allocatable } } as Node;
 }
 
 export const budgets = (nodes: number): readonly object[] =>
@@ -34,6 +35,16 @@ export const budgets = (nodes: number): readonly object[] =>
     spec: { maxUnavailable: 1, selector: { matchLabels: { app: `app-${app}` } } },
     status: { observedGeneration: 1, expectedPods: 5, currentHealthy: 5, desiredHealthy: 4, disruptionsAllowed: 1 },
   }));
+
+/** Each lets one pod of its namespace be away. */
+export function namespaceBudgets(nodes: number): readonly object[] {
+  const pods = (nodes * podsPerNode) / namespaces;
+  return Array.from({ length: namespaces }, (_, index) => ({
+    metadata: { name: 'all', namespace: namespaceOf(index), generation: 1 },
+    spec: { maxUnavailable: 1, selector: {} },
+    status: { observedGeneration: 1, expectedPods: pods, currentHealthy: pods, desiredHealthy: pods - 1, disruptionsAllowed: 1 },
+  }));
+}
 
 const sample = podAt(0, 1) as Pod;
 const containers = ['main', 'proxy', 'logs', 'metrics', 'config'];

@@ -3,7 +3,11 @@ import { podsPerNode } from './cluster.js';
 import { memoryLimit, rowOf, runPlugin } from './run-plugin.js';
 import { machineNamespace, startServer } from './server.js';
 
-export const readRows = { bytes: 'plugin: bytes from the server', memory: 'plugin: peak memory with a server' } as const;
+export const readRows = {
+  bytes: 'plugin: bytes from the server',
+  memory: 'plugin: peak memory with a server',
+  time: 'plugin: time of drain-check',
+} as const;
 
 const sizeOf = (nodes: number): string => `${nodes} nodes and ${nodes * podsPerNode} pods of 8 kB`;
 
@@ -16,7 +20,7 @@ export async function* downloadedBytes(): AsyncGenerator<Row> {
     const questions = [
       ['status', (node: number) => isRolling && node % 10 === 0],
       ['explain node-10', isOne],
-      ['drain-check node-10', isOne],
+      ['drain-check node-10', () => true],
     ] as const;
     try {
       for (const [command, isAsked] of questions) {
@@ -52,5 +56,24 @@ export async function* serverMemory(): AsyncGenerator<Row> {
     }
   } finally {
     server.stop();
+  }
+}
+
+/** `features` reads all nodes and pods too, and does next to nothing with them. */
+export async function* drainCheckTime(): AsyncGenerator<Row> {
+  const nodes = 5000;
+  for (const isFull of [false, true]) {
+    const server = await startServer(nodes, false, isFull);
+    const cluster = `${sizeOf(nodes)}${isFull ? ', with no room and a budget in the way on most nodes' : ''}`;
+    try {
+      const reading = await runPlugin('features --kubelet-version 1.37.0', server.url);
+      for (const command of ['drain-check node-10', 'drain-check']) {
+        const { cpuSeconds, peakBytes } = await runPlugin(command, server.url);
+        yield rowOf(readRows.time, `${command}, ${cluster}, against reading them`, 's', cpuSeconds, reading.cpuSeconds, 1.5);
+        yield rowOf(readRows.memory, `${command}, ${cluster}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);
+      }
+    } finally {
+      server.stop();
+    }
   }
 }

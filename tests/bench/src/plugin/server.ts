@@ -3,7 +3,18 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { poolOf } from '@gardener-inplace-tests/mixed-clusters/machine-pool';
-import { appOf, budgets, namespaceOf, node, placeOf, podsPerNode, podTemplate, podText, templateHashOf } from './cluster.js';
+import {
+  appOf,
+  budgets,
+  namespaceBudgets,
+  namespaceOf,
+  node,
+  placeOf,
+  podsPerNode,
+  podTemplate,
+  podText,
+  templateHashOf,
+} from './cluster.js';
 
 /** An API server that pages, selects and compresses as kube-apiserver does. Its pods are generated for each request. */
 export interface Server {
@@ -33,11 +44,11 @@ function keepWatchOpen(response: ServerResponse): void {
   response.on('close', () => clearInterval(timer)).flushHeaders();
 }
 
-export async function startServer(nodes: number, isRolling: boolean): Promise<Server> {
+export async function startServer(nodes: number, isRolling: boolean, isFull = false): Promise<Server> {
   const { deployments, machineSets, machines } = poolOf(nodes);
   const stored: Readonly<Record<string, readonly object[]>> = {
-    nodes: Array.from({ length: nodes }, (_, index) => node(index, isRolling)),
-    poddisruptionbudgets: budgets(nodes),
+    nodes: Array.from({ length: nodes }, (_, index) => node(index, isRolling, isFull)),
+    poddisruptionbudgets: isFull ? namespaceBudgets(nodes) : budgets(nodes),
     persistentvolumes: [],
     leases: [],
   };

@@ -2,6 +2,7 @@ import type { Story } from '../checks/check.js';
 import { chartChecks } from './chart/suite.js';
 import { declaredFeatures } from './declared-features/suite.js';
 import { drain } from './drain/suite.js';
+import { drainCheck } from './drain-check/suite.js';
 import { helmWait } from './helm-wait.js';
 import { image } from './image/suite.js';
 import { kubeadm } from './kubeadm/suite.js';
@@ -21,6 +22,7 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'manifests', story: manifests, minutes: 20 },
   { name: 'webhook-down', story: webhookDown, minutes: 20 },
   { name: 'drain', story: drain, minutes: 20 },
+  { name: 'drain-check', story: drainCheck, minutes: 40 },
   { name: 'shell-agent', story: shellAgent, minutes: 20 },
   { name: 'prometheus', story: prometheusChecks, minutes: 20 },
   { name: 'monitoring', story: monitoring, minutes: 20 },
