@@ -39,7 +39,7 @@ export interface FieldPath {
 class Step implements FieldPath {
   constructor(
     private readonly parent: FieldPath | undefined,
-    private readonly step: string | readonly string[],
+    private readonly step: number | string | readonly string[],
   ) {}
 
   child(...names: readonly string[]): FieldPath {
@@ -47,7 +47,7 @@ class Step implements FieldPath {
   }
 
   index(position: number): FieldPath {
-    return new Step(this, `[${position}]`);
+    return new Step(this, position);
   }
 
   key(name: string): FieldPath {
@@ -55,8 +55,9 @@ class Step implements FieldPath {
   }
 
   toString(): string {
-    const step = typeof this.step === 'string' ? this.step : `.${this.step.join('.')}`;
-    return this.parent ? `${this.parent.toString()}${step}` : step;
+    const above = this.parent?.toString() ?? '';
+    if (typeof this.step === 'number') return `${above}[${this.step}]`;
+    return typeof this.step === 'string' ? above + this.step : `${above}.${this.step.join('.')}`;
   }
 }
 

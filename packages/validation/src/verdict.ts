@@ -2,8 +2,9 @@ import { nearMisses, requireOptions, requireTime, toPlain, type CloudProfile, ty
 import { type ShootRule, untyped } from './custom-rule.js';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import { admissionOf, isTouched } from './model/admission.js';
-import { isMembers, type ValidationOptions } from './model/input.js';
-import { shootState, shootUpdate, type ShootUpdate } from './model/shoot-update.js';
+import { isMembers, settingsOf, type Settings, type ValidationOptions } from './model/input.js';
+import { stateOf, updateOf, type ShootUpdate } from './model/shoot-update.js';
+import { readShoot } from './model/shoot.js';
 import { runBlocks, runRules, type FieldError, type Rule, type Runnable } from './rule.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
@@ -71,7 +72,7 @@ interface Objects {
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<ShootRule>): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
   refuseMisspelt(request);
-  checkOptions(options);
+  const settings = checkOptions(options);
   if ('rules' in request && !('rules' in options)) throw new TypeError('"rules" is an option: pass it in the second argument');
   const custom = untyped(options.rules ?? []);
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
@@ -86,11 +87,11 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<Sho
     unresolved,
     errors: unfilled,
   } = defaults ? withDefaults(given, options) : { shoot: given.shoot, old: given.old, unresolved: [], errors: [] };
-  const checks = checksOf({ shoot, old, cloudProfile: given.cloudProfile }, options);
+  const checks = checksOf({ shoot, old, cloudProfile: given.cloudProfile }, settings);
   // A field that could not be filled in would fail every rule about it, for the same cause.
   const open = [...unresolved, ...unfilled.map(({ rule, field }) => (rule === 'M-01' ? `${field}.machine.image` : field))];
   const isKnown = ({ field }: FieldError): boolean => !open.some((path) => field === path || field.startsWith(`${path}.`));
-  const stored = () => (old === undefined ? [] : checksOf({ ...given, shoot: old, old }, options).rules());
+  const stored = () => (old === undefined ? [] : checksOf({ ...given, shoot: old, old }, settings).rules());
   const rules = () => (unknownFields === 'error' ? [...checks.rules(), ...checks.unknownNames()] : forAnyRelease(checks.rules(), stored));
   const steps = [
     ['structure', () => checkShootStructure(given.shoot, { unknownFields }).filter((error) => !isNewInStatus(error))],
@@ -144,14 +145,15 @@ function optionWarnings({ featureGates, strict, vocabulary }: ValidationOptions)
 const isRule = (rule: Partial<Runnable<never>> | undefined): boolean =>
   typeof rule?.id === 'string' && typeof rule.sentence === 'string' && typeof rule.check === 'function';
 
-/** Throws a TypeError for a caller's mistake in the options. */
-export function checkOptions(options: JudgeShootOptions<ShootRule>): void {
+/** Reads the options, and throws a TypeError for a caller's mistake in them. */
+export function checkOptions(options: JudgeShootOptions<ShootRule>): Settings {
   const [misspelt] = nearMisses(options, optionNames, 'option');
   if (misspelt !== undefined) throw new TypeError(misspelt);
-  requireTime(options?.now, 'options.now');
+  const now = requireTime(options?.now, 'options.now');
   const rules = options.rules ?? [];
   if (!Array.isArray(rules as unknown) || !rules.every(isRule))
     throw new TypeError('the option "rules" must be a list of rules: pass [{ id, sentence, check }]');
+  return settingsOf(options, now);
 }
 
 const lookalikes = { old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i, cloudProfile: /prof/i };
@@ -160,8 +162,8 @@ const splitCamelCase = (key: string): string => key.replace(/(?<=[a-z])[A-Z]/g, 
 
 /** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
 function refuseMisspelt(request: ShootRequest): void {
-  for (const [name, pattern] of Object.entries(lookalikes)) {
-    const given = name in request ? undefined : Object.keys(request).find((key) => pattern.test(splitCamelCase(key)));
+  for (const name of ['old', 'cloudProfile'] as const) {
+    const given = name in request ? undefined : Object.keys(request).find((key) => lookalikes[name].test(splitCamelCase(key)));
     if (given !== undefined) throw new TypeError(`unknown key "${given}": did you mean "${name}"?`);
   }
 }
@@ -175,16 +177,17 @@ function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: 
 }
 
 /** Every kind of rule over one reading of the objects. */
-function checksOf({ old, shoot, cloudProfile }: Objects, options: ValidationOptions) {
-  const update = old === undefined ? undefined : shootUpdate(old, shoot, options);
-  const state = update ?? { ...shootState(shoot, options), old: undefined };
-  const { strict } = state.settings;
+function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
+  const { strict, vocabulary } = settings;
+  const compared = updateOf(readShoot(old ?? {}, vocabulary), readShoot(shoot, vocabulary), settings);
+  const update = old === undefined ? undefined : compared;
+  const state = update ?? { ...stateOf(compared.shoot, settings), old: undefined };
   return {
     rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
     /** Rules of others than Gardener's API server. They hold for any release of it. */
     added: (custom: readonly Runnable<ShootUpdate>[]) => [
       ...(update ? runRules(providerRules, update) : []),
-      ...(custom.length > 0 ? runRules(custom, update ?? shootUpdate({}, shoot, options), strict) : []),
+      ...(custom.length > 0 ? runRules(custom, compared, strict) : []),
     ],
     unknownNames: () => runRules([knownFeatures], state),
     cloudProfile: () => {
@@ -207,7 +210,7 @@ export function shootVerdict(
   requireOptions('shootVerdict', request, [], ['shoot', 'cloudProfile']);
   const checks = checksOf(
     { old: request.old ?? undefined, shoot: request.shoot, cloudProfile: request.cloudProfile ?? {} } as Objects,
-    options,
+    settingsOf(options),
   );
   const errors = checks.rules();
   return errors.length > 0 ? errors : checks.cloudProfile();

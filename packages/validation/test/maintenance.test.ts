@@ -22,8 +22,8 @@ interface Given {
 const listed = (versions: Versions) => Object.entries(versions).map(([version, rest]) => ({ version, ...rest }));
 
 /** A Shoot on Kubernetes 1.33.1 and image 10.1.0, maintained from 23:30 to 00:30 UTC. */
-function forecast({ kubernetes, images, strategy, auto = true, pool, shoot, at = now }: Given) {
-  const [controlPlane, kubelet, image] = nextMaintenance({
+function versionsOf({ kubernetes, images, strategy, auto = true, pool, shoot, at = now }: Given) {
+  return nextMaintenance({
     now: at,
     cloudProfile: {
       spec: {
@@ -45,6 +45,10 @@ function forecast({ kubernetes, images, strategy, auto = true, pool, shoot, at =
       ...shoot,
     } as Shoot,
   });
+}
+
+function forecast(given: Given) {
+  const [controlPlane, kubelet, image] = versionsOf(given);
   return { controlPlane: controlPlane?.next, kubelet: kubelet?.next, image: image?.next };
 }
 
@@ -123,5 +127,35 @@ describe('the time of an update', () => {
 
   it('needs the present time', () => {
     expect(() => forecast({ at: 'soon' })).toThrow(TypeError);
+  });
+});
+
+describe('after the next update', () => {
+  const inPlace = { updateStrategy: 'AutoInPlaceUpdate' };
+  const expiring = { '1.33.1': inMarch, '1.33.4': inMarch };
+
+  it.each<[string, Given, unknown]>([
+    ['the forced minor that follows a patch', { kubernetes: { ...expiring, '1.34.2': {} } }, [['1.34.2', '2027-03-31', true]]],
+    [
+      'the same for a pool with a version of its own',
+      { kubernetes: { ...expiring, '1.34.2': {} }, pool: { kubernetes: { version: '1.33.1' } } },
+      [['1.34.2', '2027-03-31', true]],
+    ],
+    ['the failure that follows a patch', { kubernetes: expiring }, [[undefined, '2027-03-31', undefined]]],
+    ['nothing if the patch never expires', { kubernetes: { '1.33.4': {}, '1.34.2': {} } }, undefined],
+    ['nothing after a minor', { kubernetes: { '1.33.1': expired, '1.34.2': inMarch, '1.35.0': {} } }, undefined],
+  ])('comes %s', (_, given, expected) => {
+    expect(versionsOf(given)[1]?.later?.map(({ to, window, drains }) => [to, window.begin.slice(0, 10), drains])).toEqual(expected);
+  });
+
+  it.each<[string, Versions, object, string | undefined]>([
+    ['is below every minimum', { '11.0.0': from('10.5.0'), '12.0.0': from('11.0.0') }, inPlace, '11.0.0 V-ADM-03'],
+    ['has another architecture', { '11.0.0': { ...from('10.0.0'), architectures: ['arm64'] } }, inPlace, '11.0.0 V-ADM-05'],
+    ['can reach one of them', { '11.0.0': from('10.0.0'), '12.0.0': from('11.0.0') }, inPlace, undefined],
+    ['has only a twin and a preview above it', { '10.1.0+plain': {}, '11.0.0': { classification: 'preview' } }, inPlace, undefined],
+    ['is rolled', { '11.0.0': from('10.5.0') }, {}, undefined],
+  ])('the newer images are judged for a pool that %s', (_, images, pool, expected) => {
+    const { unreachable } = versionsOf({ images: { '10.1.0': from('10.0.0'), ...images }, pool, auto: false })[2]!;
+    expect(unreachable && `${unreachable.version} ${unreachable.reasons[0]?.rule}`).toBe(expected);
   });
 });

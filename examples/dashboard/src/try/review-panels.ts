@@ -47,12 +47,16 @@ const impact = ({ pools, errors }: Review): VNode =>
     list(pools, poolImpact) ?? hint('The Shoot has no worker pool.'),
   ]);
 
-const step = ({ kubernetes, image, expired }: UpdateStep): VNode =>
-  h('li', `Kubernetes ${kubernetes} on ${image.name} ${image.version}${expired ? ` (expired: ${expired.join(', ')})` : ''}`);
+const step = ({ kubernetes, image, expired, controlPlane }: UpdateStep): VNode =>
+  h('li', [
+    `Kubernetes ${kubernetes} on ${image.name} ${image.version}`,
+    expired && ` (expired: ${expired.join(', ')})`,
+    controlPlane && `, with the control plane at ${controlPlane}`,
+  ]);
 
 function poolPath({ pool, possible, steps, reasons }: PoolPath): VNode[] {
   const title = (text: string): VNode => h('p', [h('strong', pool), ` ${text}`]);
-  if (!possible) return [title('cannot reach these versions in place:'), ...reasons.map(({ detail, rule }) => hint(`${detail} (${rule})`))];
+  if (!possible) return [title('cannot reach these versions in place:'), ...reasons.map((each) => hint(describeError(each)))];
   return [
     title(steps.length === 1 ? 'needs one update:' : `needs ${steps.length} updates, one after the other:`),
     h('ol', steps.map(step)),
@@ -63,7 +67,7 @@ function updatePaths({ paths }: Review): VNode[] {
   if (typeof paths === 'string') return [hint(paths)];
   const items = list(paths, poolPath);
   if (items === undefined) return [hint('No in-place pool changes its Kubernetes or OS version.')];
-  return [items, hint('A path considers versions only, not the CPU architecture. Check the verdict of each step.')];
+  return [items, hint('A path assumes that nothing else changes in the current Shoot.')];
 }
 
 export const reviewPanels = (review: Review): VNode[] => [verdict(review), impact(review), panel('Update path', updatePaths(review))];

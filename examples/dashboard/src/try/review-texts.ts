@@ -1,7 +1,14 @@
 // From the three YAML fields of the page to the libraries' answers.
 import { type CloudProfile, effectiveKubernetesVersion, isInPlace, type Shoot } from '@gardener-inplace/api';
 import { parseYaml, YamlError } from '@gardener-inplace/kube-runtime/yaml';
-import { checkStructure, type FieldError, planUpdatePath, type PoolVersions, type UpdatePath } from '@gardener-inplace/validation';
+import {
+  checkStructure,
+  type FieldError,
+  type PathReason,
+  planUpdatePath,
+  type PoolVersions,
+  type UpdatePath,
+} from '@gardener-inplace/validation';
 import { type PoolImpact, reviewShoot, type ShootReview } from '@gardener-inplace/worker-pool';
 
 /** The fields of the page. Only `shoot` is required. */
@@ -38,7 +45,8 @@ const maxLength = 2_000_000;
 /** Of Kubernetes, and of one image. The search for a path compares every pair of versions, and more would freeze the page. */
 const maxVersions = 100;
 
-export const describeError = ({ field, detail, rule }: FieldError): string => `${field === '' ? '' : `${field}: `}${detail} (${rule})`;
+export const describeError = ({ field = '', detail, rule }: FieldError | PathReason): string =>
+  `${field === '' ? '' : `${field}: `}${detail} (${rule})`;
 
 function read<T>(field: Field, text: string): { readonly value?: T; readonly problems: readonly InputProblem[] } {
   const refuse = (...messages: readonly string[]) => ({ problems: messages.map((message) => ({ field, message })) });
@@ -67,7 +75,7 @@ function inPlaceVersions(shoot: Shoot, name: string): PoolVersions | undefined {
 
 function pathsOf(
   pools: readonly PoolImpact[],
-  { old, shoot }: ShootReview,
+  { old, shoot, allowed }: ShootReview,
   cloudProfile: CloudProfile | undefined,
   now: Date,
 ): Review['paths'] {
@@ -75,11 +83,13 @@ function pathsOf(
   if (hasTooManyVersions(cloudProfile))
     return `The CloudProfile has more than ${maxVersions} versions of Kubernetes or of one image. Use kubectl inplace path instead.`;
   return pools.flatMap(({ pool }) => {
-    const current = inPlaceVersions(old, pool);
     const target = inPlaceVersions(shoot, pool);
-    if (!current || !target) return [];
-    const path = planUpdatePath({ current, target, cloudProfile, now: now.toISOString() });
-    return path.steps.length === 0 ? [] : [{ ...path, pool }];
+    if (!target || !inPlaceVersions(old, pool)) return [];
+    const path = planUpdatePath({ shoot: old, pool, target, cloudProfile, now: now.toISOString() });
+    if (path.steps.length === 0) return [];
+    // A path changes only this pool's versions. The changed Shoot may also remove what is in their way.
+    const direct = { possible: true, steps: path.steps.slice(-1), reasons: [] };
+    return [{ ...(allowed ? direct : path), pool }];
   });
 }
 

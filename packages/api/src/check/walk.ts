@@ -81,6 +81,8 @@ export class Walk {
   }
 
   private descend(validator: Validator, value: unknown, step: PathStep): void {
+    // Most values are valid scalars, which need no path.
+    if (typeof value !== 'object' && validator.call(this, value)) return;
     this.path.push(step);
     this.validate(validator, value);
     this.path.pop();

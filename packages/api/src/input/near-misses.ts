@@ -40,8 +40,9 @@ function isTypo(written: string, meant: string): boolean {
  * @param noun what the messages call a key
  */
 export function nearMisses(object: unknown, known: readonly string[], noun: string): readonly string[] {
-  return Object.keys(object ?? {}).flatMap((key) => {
-    const meant = known.includes(key) ? undefined : nearestName(key, known);
+  const unknown = Object.keys(object ?? {}).filter((key) => !known.includes(key));
+  return unknown.flatMap((key) => {
+    const meant = nearestName(key, known);
     return meant !== undefined && isTypo(letters(key), letters(meant)) ? [`unknown ${noun} "${key}": did you mean "${meant}"?`] : [];
   });
 }

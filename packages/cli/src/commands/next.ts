@@ -98,25 +98,47 @@ function when(window: MaintenanceUpdate['window'], { spec }: Shoot): string {
   return begin.slice(11) === end.slice(11) ? `within a day of ${from} ${zone}` : `${from} to ${end.slice(11, 16)} ${zone}`;
 }
 
+/** Each with the version that it starts from. */
+function updatesOf({ version, next, later = [] }: MaintainedVersion): readonly (MaintenanceUpdate & { readonly from: string })[] {
+  const all = next === undefined ? [] : [next, ...later];
+  return all.map((update, index) => ({ ...update, from: all.slice(0, index).findLast(({ to }) => to !== undefined)?.to ?? version }));
+}
+
 function blocksOf({ versions: all, shoot }: Forecast): readonly Block[] {
   const [versions, open] = [all.filter(({ version }) => version !== ''), all.filter(({ version }) => version === '')];
-  const rows = versions.map(({ pool = '(control plane)', image = 'kubernetes', version, next }) => [
-    pool,
-    image,
-    version,
-    ...(next === undefined ? ['', '', 'no update is due'] : [next.to ?? '', when(next.window, shoot), reasons[next.reason]]),
-  ]);
-  const stuck = versions
-    .filter(({ next }) => next !== undefined && next.to === undefined)
-    .map(({ image = 'kubernetes', version }) => `  ${image} ${version}`);
-  const refused = versions.flatMap(({ next }) =>
-    (next?.blockedBy ?? []).map(({ field, detail, rule }) => `  ${when(next!.window, shoot)}: ${field}: ${detail} (${rule})`),
+  const rows = versions.flatMap((each) => {
+    const { pool = '(control plane)', image = 'kubernetes', version, next, unreachable } = each;
+    if (next === undefined)
+      return [[pool, image, version, '', '', unreachable ? 'no version can be reached in place' : 'no update is due']];
+    return updatesOf(each).map(({ from, to = '', window, reason, drains }) => [
+      pool,
+      image,
+      from,
+      to,
+      when(window, shoot),
+      `${reasons[reason]}${drains ? '; drains the nodes' : ''}`,
+    ]);
+  });
+  const stuck = versions.flatMap((each) =>
+    updatesOf(each).flatMap(({ from, to }) => (to === undefined ? `  ${each.image ?? 'kubernetes'} ${from}` : [])),
+  );
+  const refused = versions
+    .flatMap(updatesOf)
+    .flatMap(({ blockedBy, window }) =>
+      blockedBy.map(({ field, detail, rule }) => `  ${when(window, shoot)}: ${field}: ${detail} (${rule})`),
+    );
+  const stranded = versions.flatMap(
+    ({ pool, unreachable }) => unreachable?.reasons.map(({ detail, rule }) => `  ${pool}: ${detail} (${rule})`) ?? [],
   );
   return [
     table(['POOL', 'COMPONENT', 'VERSION', 'NEXT', 'WHEN', 'BECAUSE'], rows),
     ...section('Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:', [
       ...new Set(stuck),
     ]),
+    ...section(
+      'These pools cannot reach any newer image in place. Ask for one that fits in the CloudProfile, or replace the pool:',
+      stranded,
+    ),
     ...section(
       'The files do not say which of these versions runs, and the CloudProfile has none that fits. Pass the stored Shoot, or run validate:',
       open.map(({ pool, image = 'kubernetes' }) => `  ${pool === undefined ? 'control plane' : `pool ${pool}`}: ${image || 'its image'}`),

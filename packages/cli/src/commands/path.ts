@@ -16,6 +16,7 @@ import { chooseShoot } from '../shoots/shoot-files.js';
 interface Start {
   readonly current: Partial<PoolVersions>;
   readonly cloudProfile: CloudProfile;
+  readonly shoot?: Shoot;
 }
 
 /** No profile offers it, so only the rules for Kubernetes apply. */
@@ -29,15 +30,19 @@ export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const from = call.flags.filename !== undefined && call.flags.from === undefined ? {} : versionsOf(call, 'from');
   const to = versionsOf(call, 'to');
-  const { current: start, cloudProfile } = await (call.flags.filename === undefined ? fromFlags(call, from) : fromShoot(call, from));
+  const { current: start, cloudProfile, shoot } = await (call.flags.filename === undefined ? fromFlags(call, from) : fromShoot(call, from));
   const { kubernetes, image = noImage } = start;
   if (kubernetes === undefined || (image === noImage && to.image !== undefined)) {
     const detail = `the current ${kubernetes === undefined ? 'Kubernetes' : 'image'} version is unknown`;
     throw usage('--from', detail, 'write --from KUBERNETES,IMAGE:VERSION, or pass the stored Shoot with -f');
   }
-  if (image === noImage) writeLine(call.stderr, "note: no image is given, so it was not checked which kubelets the pool's image runs");
-  const path = planUpdatePath({ current: { kubernetes, image }, target: { kubernetes, image, ...to }, cloudProfile, now: nowOf(call) });
-  print(call, { data: path, blocks: () => blocksOf(path) });
+  if (image === noImage && shoot === undefined)
+    writeLine(call.stderr, "note: no image is given, so it was not checked which kubelets the pool's image runs");
+  const { pool } = call.flags;
+  const subject = shoot === undefined ? { current: { kubernetes, image } } : { shoot, current: from, ...(pool !== undefined && { pool }) };
+  const path = planUpdatePath({ ...subject, target: to, cloudProfile, now: nowOf(call) });
+  for (const warning of path.warnings ?? []) writeLine(call.stderr, `note: ${warning}`);
+  print(call, { data: path, blocks: () => blocksOf(path, to) });
   return path.possible ? 0 : 1;
 }
 
@@ -63,7 +68,7 @@ async function fromShoot(call: Call, from: Start['current']): Promise<Start> {
   const shoot = typedWithWarning<Shoot>(call, chooseShoot(call, objects, call.positionals[0]), 'Shoot');
   const cloudProfile = (await readProfiles(call, objects)).ofShoot(shoot);
   if (cloudProfile === undefined) throw usage('--cloudprofile', '--cloudprofile FILE is missing', "pass the Shoot's CloudProfile");
-  return { current: { ...poolVersions(shoot, call.flags.pool), ...from }, cloudProfile };
+  return { current: { ...poolVersions(shoot, call.flags.pool), ...from }, cloudProfile, shoot };
 }
 
 /** The versions of the named pool, or those that all in-place pools share. */
@@ -82,7 +87,7 @@ function poolVersions(shoot: Shoot, name: string | undefined): Start['current'] 
   throw usage('--pool', pools.length === 0 ? 'the Shoot has no in-place pool' : "the Shoot's in-place pools run different versions", help);
 }
 
-function blocksOf({ possible, steps, reasons }: UpdatePath): readonly Block[] {
+function blocksOf({ possible, steps, reasons }: UpdatePath, asked: Partial<PoolVersions>): readonly Block[] {
   if (steps.length === 0) return [['Already at the target versions.']];
   const rows = steps.map(({ kubernetes, image, changes, rulesBroken, expired = [] }, index) => [
     index + 1,
@@ -92,7 +97,19 @@ function blocksOf({ possible, steps, reasons }: UpdatePath): readonly Block[] {
     rulesBroken.length === 0 ? 'true' : 'false',
   ]);
   const chain = table(['STEP', 'KUBERNETES', 'IMAGE', 'CHANGES', 'ALLOWED'], rows);
-  if (possible) return [chain];
-  const broken = reasons.map(({ step, rule, detail }) => `  step ${step + 1}: ${detail} (${rule})`);
-  return [chain, ['There is no allowed upgrade path. This one breaks the fewest rules:', ...broken]];
+  const unasked = steps.flatMap(({ changes }) => changes).find((part) => asked[part] === undefined);
+  const remarks = [
+    ...(unasked === undefined
+      ? []
+      : [`The target cannot be reached without updating ${unasked === 'image' ? 'the image' : 'Kubernetes'} too.`]),
+    ...steps.flatMap(({ controlPlane }, index) =>
+      controlPlane === undefined ? [] : `Step ${index + 1} needs the control plane at ${controlPlane}: also set spec.kubernetes.version.`,
+    ),
+  ];
+  const broken = reasons.map(({ step, rule, field, detail }) => `  step ${step + 1}: ${field ? `${field}: ` : ''}${detail} (${rule})`);
+  return [
+    chain,
+    ...(remarks.length === 0 ? [] : [remarks]),
+    ...(possible ? [] : [['There is no allowed upgrade path. This one breaks the fewest rules:', ...broken]]),
+  ];
 }

@@ -19,7 +19,7 @@ function assumedVersion({ path, version, stored }: VersionField, prefix: Prefix)
 }
 
 /** The highest supported version with that beginning, whatever is stored. Gardener: `defaultKubernetesVersion`. */
-function completeVersion(field: VersionField, offers: readonly KubernetesOffer[], now: number | undefined): Completion<string> {
+export function completeVersion(field: VersionField, offers: readonly KubernetesOffer[], now: number | undefined): Completion<string> {
   const { path, version } = field;
   const refusal = (problem: string) =>
     completionErrors(kubernetesVersionFits, path, version, { problem, version, offered: offers.map((offer) => offer.version) });

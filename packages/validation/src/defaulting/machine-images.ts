@@ -25,7 +25,7 @@ const best = (versions: readonly ImageVersion[], now: number | undefined): strin
  * Completes the image a pool asks for. Gardener: `getDefaultMachineImage`. Like the server, it may choose a version that has expired
  * or is out of reach, which the admission rules then refuse.
  */
-function chooseImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], now: number | undefined): ChosenImage {
+export function chooseImage(pool: Pool, type: MachineType | undefined, images: readonly Image[], now: number | undefined): ChosenImage {
   const { name = '', version = '' } = pool.image ?? {};
   const hasArchitecture = (offer: ImageVersion): boolean => isOfferedFor(offer, pool.architecture ?? 'amd64');
   // Either is enough for the server. In a profile without capabilities, a known machine type therefore always gets the first image.

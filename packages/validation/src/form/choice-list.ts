@@ -1,5 +1,5 @@
+import { order } from '../model/versions.js';
 import { weights } from '../planning/path-search.js';
-import { order } from '../planning/update-path.js';
 import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
 
 /** A version of the CloudProfile, and whether one update may choose it. */
@@ -7,7 +7,7 @@ export interface VersionChoice {
   readonly version: string;
   /** Its stage at `now`: `preview`, `supported`, `deprecated`, `expired` or `unavailable`. Gardener allows some expired versions. */
   readonly classification: string;
-  /** The Shoot has this version already, so choosing it changes nothing. */
+  /** The Shoot, or its draft, has this version already, so choosing it changes nothing. */
   readonly current: boolean;
   readonly allowed: boolean;
   /** Why it is not allowed; empty if it is. */
@@ -23,7 +23,8 @@ export interface VersionChoice {
 export interface ChoiceField<Offer extends { readonly version: string }, State> {
   readonly offers: readonly Offer[];
   readonly stored: State;
-  /** The state with this version: `stored` itself if that has it already. */
+  readonly draft: State;
+  /** The state with this version: `draft` itself if that has it already. */
   readonly choose: (offer: Offer) => State;
   readonly judge: (from: State, to: State) => readonly ChoiceReason[];
   readonly classify: (offer: Offer) => string;
@@ -57,18 +58,19 @@ function lastStop<Offer extends { readonly version: string }, State>(
 
 /** Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with one more step. */
 export function choicesOf<Offer extends { readonly version: string }, State>(field: ChoiceField<Offer, State>): readonly VersionChoice[] {
-  const { offers, stored, choose, judge, classify } = field;
+  const { offers, stored, draft, choose, judge, classify } = field;
   const ascending = offers.map((offer, index) => ({ offer, index })).sort((a, b) => order(a.offer.version, b.offer.version));
   const choices = Array.from<VersionChoice>({ length: offers.length });
   const stops: Stop<State>[] = [];
   for (const { offer, index } of ascending) {
     const [{ version }, state, classification] = [offer, choose(offer), classify(offer)];
     const reasons = judge(stored, state);
-    const [current, allowed] = [state === stored, reasons.length === 0];
+    const current = state === draft;
+    const allowed = reasons.length === 0;
     const before = !allowed && isOnlyTooFar(reasons) ? lastStop(field, stops, offer, state) : undefined;
     const path = before ? [...before.path, version] : [];
     choices[index] = { version, classification, current, allowed, reasons, path };
-    if (current || !(allowed || before) || classification === 'preview' || classification === 'unavailable') continue;
+    if (state === stored || !(allowed || before) || classification === 'preview' || classification === 'unavailable') continue;
     const cost = (before?.cost ?? 0) + weights.update + (classification === 'expired' ? weights.expired : 0);
     stops.push({ version, state, path: before ? path : [version], cost });
   }

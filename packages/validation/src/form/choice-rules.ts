@@ -1,143 +1,90 @@
-import type { ProfileAdmission } from '../model/admission.js';
+// The rules of the verdict, run for hundreds of Shoots that differ in one version. Most rules give the same answer for all of them.
 import { newestMinor } from '../model/feature-history.generated.js';
-import type { ShootUpdate } from '../model/shoot-update.js';
 import { minorOf } from '../model/versions.js';
-import { runRules, type Rule } from '../rule.js';
-import { rotationCompletion, rotationStart } from '../rules/shoot/credentials.js';
-import { kubeletImages, kubeletSwap, kubeletValues } from '../rules/shoot/kubelet.js';
-import { featuresOfMinor, fieldsOfMinor } from '../rules/shoot/kubernetes-minors.js';
-import {
-  comparableControlPlaneVersion,
-  comparablePoolVersion,
-  controlPlaneVersion,
-  noMinorVersionSkip,
-  noPoolDowngrade,
-  noStepBackToPreRelease,
-  versionSkew,
-} from '../rules/shoot/kubernetes-versions.js';
-import { comparableImageVersion, frozenImageName, frozenWhenUnset, noImageDowngrade } from '../rules/shoot/machine-stays.js';
-import { imageFitsMachineType, reservedBelowCapacity, volumeOffered } from '../rules/shoot/offered-hardware.js';
-import {
-  exactMinimum,
-  imageAvailable,
-  imageHasRuntimes,
-  imageReachableInPlace,
-  imageRunsKubelet,
-} from '../rules/shoot/offered-software.js';
-import {
-  compatibleOperations,
-  knownOperation,
-  operationWhileHibernated,
-  rolloutWorkersOperation,
-  rotateRolloutWorkersOperation,
-} from '../rules/shoot/operations.js';
-import { sameProvider, unchangedInMigration, withinNodeLimit } from '../rules/shoot/placement.js';
-import { selfHostedLayout } from '../rules/shoot/self-hosted.js';
-import { pendingLock, pendingLockControlPlaneVersion, pendingLockPoolVersion } from '../rules/shoot/update-strategy.js';
-import { noChangeInDeletion } from '../rules/shoot/whole-shoot.js';
-import { oneVocabulary } from '../rules/structure.js';
+import { runRules, type Block, type Rule } from '../rule.js';
 import { reasonOf, type ChoiceReason } from './reasons.js';
 
 /** The kind of version that a form changes. */
 export type Subject = 'image' | 'kubernetes';
 
 /**
- * Blocks of rules in the order of the verdict, each rule with the kinds of version that its findings depend on. `minor` is for a rule that
- * decides by the minor of a Kubernetes version, and treats all minors alike that are newer than the known ones.
+ * The rules whose findings depend on each kind of version. A test accounts for all others. `minor` is for a rule that decides by the
+ * minor of a Kubernetes version, and treats all minors alike that are newer than the known ones.
  */
-export type ChoiceRules<Context> = readonly (readonly (readonly [Rule<Context>, ...(Subject | 'minor')[]])[])[];
+export const dependentRules: Readonly<Record<Subject | 'minor', readonly string[]>> = {
+  image: [
+    'STRICT-01',
+    'STRICT-02',
+    'STRICT-04',
+    'V-ADM-01',
+    'V-ADM-02',
+    'V-ADM-03',
+    'V-ADM-05',
+    'V-ADM-07',
+    'V-ADM-08',
+    'V-ADM-10',
+    'V-ADM-16',
+    'V-ADM-18',
+    'V-SHOOT-07',
+    'V-SHOOT-14',
+    'V-SHOOT-15',
+    'V-SHOOT-16',
+    'V-SHOOT-18',
+    'V-SHOOT-32',
+    'V-SHOOT-35',
+    'VOCABULARY-01',
+  ],
+  kubernetes: [
+    'STRICT-03',
+    'V-ADM-06',
+    'V-ADM-07',
+    'V-ADM-16',
+    'V-ADM-18',
+    'V-SHOOT-10',
+    'V-SHOOT-11',
+    'V-SHOOT-12',
+    'V-SHOOT-13',
+    'V-SHOOT-18',
+    'V-SHOOT-19',
+    'V-SHOOT-20',
+    'V-SHOOT-32',
+    'V-SHOOT-34',
+  ],
+  minor: ['V-ADM-12', 'V-SHOOT-27b', 'V-SHOOT-28b', 'V-SHOOT-49', 'V-SHOOT-50', 'V-SHOOT-51', 'V-SHOOT-53', 'V-SHOOT-54'],
+};
 
-/**
- * The part of `shootUpdateRules` that can refuse a stored Shoot with another version. The other rules compare fields that stay the
- * same, or find only what the stored spec has already. They are left out to keep a page small; a test accounts for each.
- */
-export const updateRulesOfChoices: ChoiceRules<ShootUpdate> = [
-  [[oneVocabulary]],
-  [
-    [noChangeInDeletion, 'image', 'kubernetes'],
-    [comparableControlPlaneVersion, 'kubernetes'],
-    [controlPlaneVersion, 'kubernetes'],
-    [frozenImageName, 'image'],
-    [comparablePoolVersion, 'kubernetes'],
-    [noPoolDowngrade, 'kubernetes'],
-    [noMinorVersionSkip, 'kubernetes'],
-    [comparableImageVersion, 'image'],
-    [noImageDowngrade, 'image'],
-    [frozenWhenUnset, 'image'],
-    [noStepBackToPreRelease, 'kubernetes'],
-  ],
-  [
-    [knownOperation],
-    [compatibleOperations, 'minor'],
-    [operationWhileHibernated],
-    [rotationStart],
-    [rotationCompletion, 'minor'],
-    [rotateRolloutWorkersOperation],
-    [rolloutWorkersOperation],
-  ],
-  [
-    [versionSkew, 'kubernetes'],
-    // A pool that gets a version of its own has the kubelet settings that it inherits checked again.
-    [kubeletValues, 'minor'],
-    [kubeletSwap, 'minor'],
-    [kubeletImages, 'minor'],
-    [fieldsOfMinor, 'minor'],
-    [featuresOfMinor, 'minor'],
-    [selfHostedLayout],
-  ],
-  [
-    [pendingLockControlPlaneVersion, 'kubernetes'],
-    [pendingLockPoolVersion, 'kubernetes'],
-    [pendingLock, 'image', 'kubernetes'],
-  ],
-];
-
-/** The same part of `admissionRules`. */
-export const admissionRulesOfChoices: ChoiceRules<ProfileAdmission> = [
-  [[oneVocabulary, 'image']],
-  [
-    [unchangedInMigration, 'image', 'kubernetes'],
-    [withinNodeLimit],
-    [sameProvider],
-    [imageReachableInPlace, 'image'],
-    [imageAvailable, 'image'],
-    [exactMinimum, 'image'],
-    [imageFitsMachineType, 'image'],
-    [imageRunsKubelet, 'image', 'kubernetes'],
-    [imageHasRuntimes, 'image'],
-    [volumeOffered],
-    [reservedBelowCapacity, 'minor'],
-  ],
-];
-
-/** Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for the stored Kubernetes versions. */
+/** Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for the versions of the draft. */
 export type Runner<Context> = (version: string | undefined, context: Context) => readonly ChoiceReason[];
 
 /**
- * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their kind runs once, on the unchanged Shoot.
- * One that depends on the minor runs on the first version of each, unless its errors name that version.
+ * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their kind runs once, on the draft. One that
+ * depends on the minor runs on the first version of each, unless its errors name that version.
  */
-export function runnerOf<Context>(subject: Subject, table: ChoiceRules<Context>, unchanged: Context, strict: boolean): Runner<Context> {
-  const blocks = table.map((block) =>
-    block.map(([rule, ...reads]) => {
-      const run = (context: Context): readonly ChoiceReason[] => runRules([rule], context, strict).map(reasonOf);
-      const byMinor =
-        subject === 'kubernetes' && reads.includes('minor') ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
-      return { decisive: rule.decisive, run, byMinor, always: byMinor || reads.includes(subject) ? undefined : run(unchanged) };
-    }),
-  );
-  return (version, context) => {
-    const minor = version === undefined ? undefined : Math.min(minorOf(version), newestMinor + 1);
-    const reasons: ChoiceReason[] = [];
-    for (const block of blocks) {
-      for (const { decisive, run, byMinor, always } of block) {
-        const known = always ?? byMinor?.get(minor);
-        const found = known ?? run(context);
-        if (!known && byMinor && !found.some(({ params }) => 'version' in params)) byMinor.set(minor, found);
-        for (const reason of found) reasons.push(reason);
-        if (decisive && found.length > 0) break;
+export function runnersOf<Context>(all: readonly Block<Context>[], draft: Context, strict: boolean): (subject: Subject) => Runner<Context> {
+  const run = (rule: Rule<Context>, context: Context): readonly ChoiceReason[] => runRules([rule], context, strict).map(reasonOf);
+  const ofDraft = all.map((block) => block.map((rule) => ({ rule, found: run(rule, draft) })));
+
+  function planOf(subject: Subject, { rule, found }: (typeof ofDraft)[number][number]) {
+    const isByMinor = subject === 'kubernetes' && dependentRules.minor.includes(rule.id);
+    const byMinor = isByMinor ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
+    return { rule, byMinor, always: isByMinor || dependentRules[subject].includes(rule.id) ? undefined : found };
+  }
+
+  return (subject) => {
+    const blocks = ofDraft.map((block) => block.map((each) => planOf(subject, each)).filter(({ always }) => always?.length !== 0));
+    return (version, context) => {
+      const minor = version === undefined ? undefined : Math.min(minorOf(version), newestMinor + 1);
+      const reasons: ChoiceReason[] = [];
+      for (const block of blocks) {
+        for (const { rule, byMinor, always } of block) {
+          const known = always ?? byMinor?.get(minor);
+          const found = known ?? run(rule, context);
+          if (!known && byMinor && !found.some(({ params }) => 'version' in params)) byMinor.set(minor, found);
+          for (const reason of found) reasons.push(reason);
+          if (rule.decisive && found.length > 0) break;
+        }
       }
-    }
-    return reasons;
+      return reasons;
+    };
   };
 }

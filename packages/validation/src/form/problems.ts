@@ -10,15 +10,19 @@ interface Problem<Code> {
   readonly detail: string;
 }
 
+export function unreadableShoot({ spec, defects: [defect] }: ShootView, name: string): Problem<'SHOOT_UNREADABLE'> | undefined {
+  if (spec === undefined) return { code: 'SHOOT_UNREADABLE', detail: `${name} is missing or has no spec` };
+  return defect && { code: 'SHOOT_UNREADABLE', detail: `${defect.path.toString()} of ${name} must be ${defect.expected}` };
+}
+
 /** What keeps every list empty. */
 export function problemOf(
   shoot: ShootView,
   pool: string,
   profile: unknown,
 ): Problem<'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
-  if (shoot.spec === undefined) return { code: 'SHOOT_UNREADABLE', detail: 'the Shoot is missing or has no spec' };
-  const [defect] = shoot.defects;
-  if (defect) return { code: 'SHOOT_UNREADABLE', detail: `${defect.path.toString()} of the Shoot must be ${defect.expected}` };
+  const unreadable = unreadableShoot(shoot, 'the Shoot');
+  if (unreadable) return unreadable;
   if (!shoot.poolsByName.has(pool)) return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
   if (!isMembers(memberAt(profile, 'spec'))) return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
   if (memberAt(profile, 'kind') === 'NamespacedCloudProfile')
@@ -43,8 +47,10 @@ const ifOpen = (version: string, field: string): Problem<'VERSION_OPEN'> | undef
     : undefined;
 
 /** For each list, the version that its choices are compared with, if a manifest leaves that to the server. */
-export function openVersionsOf(shoot: ShootView, pool: Pool) {
-  const [controlPlane, path] = [ifOpen(shoot.version, 'spec.kubernetes.version'), pool.path.toString()];
+export function openVersionsOf(shoot: ShootView, pool: Pool | undefined) {
+  const controlPlane = ifOpen(shoot.version, 'spec.kubernetes.version');
+  if (pool === undefined) return { images: undefined, kubernetes: controlPlane, controlPlane };
+  const path = pool.path.toString();
   return {
     images: pool.isInPlace && !isUnmanaged(shoot) ? ifOpen(pool.image?.version ?? '', `${path}.machine.image.version`) : undefined,
     kubernetes: controlPlane ?? ifOpen(pool.version, `${path}.kubernetes.version`),

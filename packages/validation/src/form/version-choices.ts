@@ -1,19 +1,22 @@
 import { requireOptions, minorSkipResult, toPlain } from '@gardener-inplace/api';
 import type { ShootRule } from '../custom-rule.js';
 import { untyped } from '../custom-rule.js';
-import { admissionOf, regionOf } from '../model/admission.js';
+import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
+import { withValueAt } from '../defaulting/edits.js';
+import { admissionOf, isTouched, regionOf } from '../model/admission.js';
 import { isReachableFrom, readImageCatalog, type ImageVersion, type KubernetesOffer } from '../model/cloud-profile.js';
-import { settingsOf } from '../model/input.js';
+import { memberAt, settingsOf } from '../model/input.js';
 import { offersIn, type Offers } from '../model/offers.js';
 import { updateOf } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import { stageOf, type Expirable } from '../model/versions.js';
-import { runRules } from '../rule.js';
+import { runBlocks, runRules, type FieldError } from '../rule.js';
+import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
+import { providerRules } from '../rules/shoot/providers.js';
 import { checkOptions, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
 import { choicesOf, type VersionChoice } from './choice-list.js';
-import { admissionRulesOfChoices, runnerOf, updateRulesOfChoices, type Subject } from './choice-rules.js';
-import { withControlPlaneVersion, withImage, withPoolVersion } from './chosen-shoot.js';
-import { openVersionsOf, problemOf, unreadableOffers } from './problems.js';
+import { runnersOf, type Subject } from './choice-rules.js';
+import { openVersionsOf, problemOf, unreadableOffers, unreadableShoot } from './problems.js';
 import { reasonOf, type ChoiceReason } from './reasons.js';
 
 export type { VersionChoice };
@@ -41,50 +44,56 @@ export interface VersionChoices {
     | undefined;
 }
 
-type Options = Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules'>;
+type Options = Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'>;
 
-/** The steps of `judgeShoot` for an update that changes one field. `versionIn` reads that field if it is a Kubernetes version. */
-function judgeOf(
-  subject: Subject,
-  versionIn: (shoot: ShootView) => string | undefined,
-  stored: ShootView,
-  offers: Offers,
-  options: Options,
-) {
+/** The steps of `judgeShoot` for the draft with another version in one field. `versionIn` reads that field if it is a Kubernetes version. */
+function judgesOf(stored: ShootView, draft: ShootView, offers: Offers, options: Options) {
   const settings = settingsOf(options);
-  const unchanged = updateOf(stored, stored, settings);
-  const runUpdate = runnerOf(subject, updateRulesOfChoices, unchanged, settings.strict);
-  const runAdmission = runnerOf(subject, admissionRulesOfChoices, admissionOf(unchanged, offers.cloudProfile, offers), settings.strict);
-  const chosenIn = (shoot: ShootView): string | undefined => (shoot === stored ? undefined : versionIn(shoot));
-  const accepted = new Map<ShootView, readonly ChoiceReason[]>();
-  const errorsOf = (old: ShootView): readonly ChoiceReason[] => {
-    const errors = accepted.get(old) ?? runUpdate(chosenIn(old), updateOf(old, old, settings));
-    accepted.set(old, errors);
-    return errors;
-  };
-  return (old: ShootView, shoot: ShootView): readonly ChoiceReason[] => {
-    const [update, version] = [updateOf(old, shoot, settings), chosenIn(shoot)];
-    const errors = forAnyRelease(runUpdate(version, update), () => errorsOf(old));
-    const refusals = old === shoot ? [] : runAdmission(version, admissionOf(update, offers.cloudProfile, offers));
-    return errors.concat(runRules(untyped(options.rules ?? []), update, settings.strict).map(reasonOf), refusals);
+  const drafted = updateOf(stored, draft, settings);
+  const updateRunnerOf = runnersOf(shootUpdateRules, drafted, settings.strict);
+  const admissionRunnerOf = runnersOf(admissionRules, admissionOf(drafted, offers.cloudProfile, offers), settings.strict);
+  const ofProvider = runRules(providerRules, drafted).map(reasonOf);
+  const custom = untyped(options.rules ?? []);
+  const accepted = new Map<ShootView, readonly FieldError[]>();
+  // The runners would add what is wrong only in the draft.
+  if (draft !== stored) accepted.set(stored, runBlocks(shootUpdateRules, updateOf(stored, stored, settings), settings.strict));
+
+  return (subject: Subject, versionIn: (shoot: ShootView) => string | undefined) => {
+    const runUpdate = updateRunnerOf(subject);
+    const runAdmission = admissionRunnerOf(subject);
+    const chosenIn = (shoot: ShootView): string | undefined => (shoot === draft ? undefined : versionIn(shoot));
+    const errorsOf = (old: ShootView): readonly FieldError[] => {
+      const errors = accepted.get(old) ?? runUpdate(chosenIn(old), updateOf(old, old, settings));
+      accepted.set(old, errors);
+      return errors;
+    };
+    return (old: ShootView, shoot: ShootView): readonly ChoiceReason[] => {
+      const update = updateOf(old, shoot, settings);
+      const errors = forAnyRelease(runUpdate(chosenIn(shoot), update), () => errorsOf(old));
+      const refusals = runAdmission(chosenIn(shoot), admissionOf(update, offers.cloudProfile, offers));
+      // A choice can take back the only edit of a draft.
+      const isRefused = refusals.length > 0 && (draft === stored ? old !== shoot : isTouched(old.object, shoot.object));
+      return errors.concat(ofProvider, runRules(custom, update, settings.strict).map(reasonOf), isRefused ? refusals : []);
+    };
   };
 }
 
-function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, options: Options): VersionChoices {
+function listChoices(stored: ShootView, draft: ShootView, pool: Pool, cloudProfile: unknown, options: Options): VersionChoices {
   const settings = settingsOf(options);
   const catalog = readImageCatalog(cloudProfile, settings);
-  const offers = { ...offersIn(cloudProfile, regionOf(stored)), findImage: catalog.find };
-  const common = { stored, classify: (offer: Expirable) => stageOf(offer, settings.now) };
-  const open = openVersionsOf(stored, pool);
+  const offers = { ...offersIn(cloudProfile, regionOf(draft)), findImage: catalog.find, kubernetes: catalog.kubernetes };
+  const judgeOf = judgesOf(stored, draft, offers, options);
+  const common = { stored, draft, classify: (offer: Expirable) => stageOf(offer, settings.now) };
+  const open = openVersionsOf(stored, stored.poolsByName.get(pool.name));
 
   const versions = catalog.versions.filter((offer) => offer.image && offer.version && catalog.find(offer.image, offer.version) === offer);
   const images = choicesOf<ImageVersion, ShootView>({
     ...common,
     offers: open.images ? [] : versions,
-    judge: judgeOf('image', () => undefined, stored, offers, options),
+    judge: judgeOf('image', () => undefined),
     isNear: (from, to) => isReachableFrom(to, from),
     choose: ({ image: name, version }) =>
-      name === pool.image?.name && version === pool.image.version ? stored : withImage(stored, pool, name, version),
+      name === pool.image?.name && version === pool.image.version ? draft : withImage(draft, pool, name, version),
   });
 
   const listed = new Set(['']);
@@ -96,12 +105,12 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, optio
     choicesOf<KubernetesOffer, ShootView>({
       ...common,
       offers: distinct,
-      judge: judgeOf('kubernetes', versionIn, stored, offers, options),
+      judge: judgeOf('kubernetes', versionIn),
       isNear: (from, to) => {
         const skips = minorSkipResult(from, to.version);
         return skips.ok && !skips.value;
       },
-      choose: ({ version }) => (version === versionIn(stored) ? stored : choose(version)),
+      choose: ({ version }) => (version === versionIn(draft) ? draft : choose(version)),
     });
   return {
     images: images.map((choice, index) => ({ name: versions[index]?.image ?? '', ...choice })),
@@ -109,22 +118,22 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, optio
       ? []
       : kubernetes(
           ({ pools }) => pools[pool.index]?.version,
-          (version) => withPoolVersion(stored, pool, version),
+          (version) => withPoolVersion(draft, pool, version),
         ),
     controlPlane: open.controlPlane
       ? []
       : kubernetes(
           ({ version }) => version,
-          (version) => withControlPlaneVersion(stored, version),
+          (version) => withControlPlaneVersion(draft, version),
         ),
     problem: unreadableOffers(catalog) ?? open.images ?? open.kubernetes,
   };
 }
 
 /**
- * Lists every image and Kubernetes version of a CloudProfile for one pool of a stored Shoot: whether it may be chosen, why not, and the
- * path if it takes several updates. Each answer is that of `judgeShoot` with `{ unknownFields: 'ignore', defaults: false }` for a change of
- * that one field. The Shoot is not checked against its schema.
+ * Lists every image and Kubernetes version of a CloudProfile for one pool of a Shoot: whether it may be chosen, why not, and the
+ * path if it takes several updates. Each answer is that of `judgeShoot` with `{ unknownFields: 'ignore', defaults: false }` for `shoot`
+ * with that one field changed. The Shoot is not checked against its schema.
  *
  * ```ts
  * const { images } = versionChoices({ shoot, pool: 'workers', cloudProfile }, { now: new Date() });
@@ -134,21 +143,27 @@ function listChoices(stored: ShootView, pool: Pool, cloudProfile: unknown, optio
  */
 export function versionChoices(
   request: {
-    /** The stored Shoot. Undefined while it loads, which gives a `problem`. */
+    /** The stored Shoot or, with `old`, the form's draft. Undefined while it loads, which gives a `problem`. */
     readonly shoot: unknown;
+    /** The stored Shoot, if `shoot` is a draft. Default: `shoot`. */
+    readonly old?: unknown;
     /** The name of the pool. */
     readonly pool: string;
     /** The profile that the Shoot names. Undefined while it loads, which gives a `problem`. */
     readonly cloudProfile: unknown;
   },
-  options: Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules'>,
+  options: Pick<JudgeShootOptions<ShootRule>, 'now' | 'strict' | 'vocabulary' | 'rules' | 'featureGates'>,
 ): VersionChoices {
   requireOptions('versionChoices', request, ['pool'], ['shoot', 'cloudProfile']);
   if (typeof request.pool !== 'string') throw new TypeError('versionChoices: "pool" must be the name of a pool');
-  checkOptions(options);
-  const stored = readShoot(toPlain(request.shoot), settingsOf(options).vocabulary);
-  const [problem, pool] = [problemOf(stored, request.pool, request.cloudProfile), stored.poolsByName.get(request.pool)];
-  return problem || !pool
-    ? { images: [], kubernetes: [], controlPlane: [], problem }
-    : listChoices(stored, pool, request.cloudProfile, options);
+  const { vocabulary } = checkOptions(options);
+  const old = toPlain(request.old) ?? undefined;
+  const shoot = toPlain(request.shoot);
+  const stored = readShoot(old ?? shoot, vocabulary);
+  // A draft has no status, or that of the moment when the form was opened.
+  const draft = old === undefined ? stored : readShoot(withValueAt(shoot, ['status'], memberAt(old, 'status')), vocabulary);
+  const problem = problemOf(draft, request.pool, request.cloudProfile) ?? unreadableShoot(stored, 'the stored Shoot');
+  const pool = draft.poolsByName.get(request.pool);
+  if (problem || !pool) return { images: [], kubernetes: [], controlPlane: [], problem };
+  return listChoices(stored, draft, pool, request.cloudProfile, options);
 }

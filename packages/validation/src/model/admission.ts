@@ -117,7 +117,7 @@ export function admissionOf(
   offers = offersIn(cloudProfile, regionOf(shoots.shoot)),
 ): ProfileAdmission {
   const { old, shoot, settings } = shoots;
-  const { machineTypes, regions, zones } = offers;
+  const { machineTypes, regions, zones, kubernetes } = offers;
   const pools = admitPools(shoots, offers);
   const choices = pools.filter(({ choosesImage }) => choosesImage);
   return {
@@ -128,14 +128,17 @@ export function admissionOf(
     machineTypes,
     regions,
     zones,
+    kubernetes,
     pools,
     choices,
     defects: shoot.defects,
     contradictions: [
       ...shoot.conflicts.map((conflict) => contradictionAt(undefined, conflict, settings.vocabulary)),
-      ...choices.flatMap(({ pool, offer }) =>
-        (offer?.conflicts ?? []).map(({ detail, help }) => ({ path: pool.path.child('machine', 'image'), detail, help })),
-      ),
+      ...choices
+        .filter(({ offer }) => offer?.conflicts.length)
+        .flatMap(({ pool, offer }) =>
+          (offer?.conflicts ?? []).map(({ detail, help }) => ({ path: pool.path.child('machine', 'image'), detail, help })),
+        ),
     ],
   };
 }

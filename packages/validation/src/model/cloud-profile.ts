@@ -41,12 +41,16 @@ export interface ImageVersion {
 }
 
 /** Only what has the right type: the reader of `api` trusts its input. */
-const section = (entry: unknown, path: FieldPath, name: string, read: Reader): object | undefined =>
-  read.members(entry, path, name) && {
-    supported: read.flag(entry, path, name, 'supported') ?? false,
-    minVersionForUpdate: read.text(entry, path, name, 'minVersionForUpdate'),
-    minVersionForInPlaceUpdate: read.text(entry, path, name, 'minVersionForInPlaceUpdate'),
+function section(entry: unknown, parent: FieldPath, name: string, read: Reader): object | undefined {
+  const found = read.members(entry, parent, name);
+  if (found === undefined) return undefined;
+  const path = parent.child(name);
+  return {
+    supported: read.flag(found, path, 'supported') ?? false,
+    minVersionForUpdate: read.text(found, path, 'minVersionForUpdate'),
+    minVersionForInPlaceUpdate: read.text(found, path, 'minVersionForInPlaceUpdate'),
   };
+}
 
 /** Reads one entry of an image's `versions`. */
 function readImageVersion(given: unknown, image: string, path: FieldPath, read: Reader, capabilities: Capabilities): ImageVersion {
@@ -152,7 +156,7 @@ const readImage = (given: unknown, path: FieldPath, read: Reader, capabilities: 
 
 /** The Kubernetes versions of a CloudProfile of any shape. */
 export const kubernetesOffersIn = (profile: unknown): readonly KubernetesOffer[] =>
-  entriesOf(memberAt(profile, 'spec', 'kubernetes', 'versions')).flatMap((entry) => ({
+  [...entriesOf(memberAt(profile, 'spec', 'kubernetes', 'versions'))].map((entry) => ({
     version: textOf(memberAt(entry, 'version')) ?? '',
     ...lifeCycleOf(entry),
   }));
@@ -214,7 +218,10 @@ export function findImageVersion(
     const each = images[imageIndex];
     if (!says(each, 'name', image)) continue;
     const versions = entriesOf(memberAt(each, 'versions'));
-    const index = versions.findIndex((entry) => says(entry, 'version', version));
+    // A load by a literal name rules out nearly all entries, and is much faster than one by a variable.
+    const index = versions.findIndex(
+      (entry) => (version === '' || (entry as Members | null)?.['version'] === version) && says(entry, 'version', version),
+    );
     if (index < 0) continue;
     const path = fieldPath('spec').child('machineImages').index(imageIndex).child('versions').index(index);
     return readImageVersion(versions[index], image, path, read, capabilities);

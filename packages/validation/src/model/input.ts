@@ -25,10 +25,13 @@ export interface Settings {
 }
 
 /** Fills in the defaults. Throws a TypeError if `now` is not a time. */
-export const settingsOf = (options?: ValidationOptions | null): Settings => ({
+export const settingsOf = (
+  options?: ValidationOptions | null,
+  now = options?.now === undefined ? undefined : requireTime(options.now, 'The option "now"'),
+): Settings => ({
   inPlaceNodeUpdates: options?.featureGates?.InPlaceNodeUpdates === true,
   vocabulary: options?.vocabulary ?? 'shipped',
-  now: options?.now === undefined ? undefined : requireTime(options.now, 'The option "now"'),
+  now,
   strict: options?.strict === true,
 });
 
@@ -136,7 +139,7 @@ export function createReader(): Reader {
     },
     members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
     // Holes in sparse arrays become undefined, because array methods would skip them.
-    list: (parent, path, ...names) => Array.from(follow(parent, path, names, 'a list', isList) ?? []),
+    list: (parent, path, ...names) => [...(follow(parent, path, names, 'a list', isList) ?? [])],
     text: (parent, path, ...names) => follow(parent, path, names, 'a string', isText),
     flag: (parent, path, ...names) => follow(parent, path, names, 'true or false', isFlag),
     defects: () => [...found.values()],

@@ -1,4 +1,4 @@
-import { findImageVersion, type ImageVersion } from './cloud-profile.js';
+import { findImageVersion, type ImageVersion, type KubernetesOffer } from './cloud-profile.js';
 import { createReader, memberAt } from './input.js';
 import { byName, capabilitiesIn, machineTypesIn, type MachineTypes } from './machine-types.js';
 
@@ -12,6 +12,8 @@ export interface Offers {
   readonly regions: ReadonlyMap<string, unknown>;
   /** The zones of the Shoot's region. */
   readonly zones: Zones;
+  /** Set by a caller who has read them already. */
+  readonly kubernetes?: readonly KubernetesOffer[] | undefined;
   readonly findImage: (name: string, version: string) => ImageVersion | undefined;
 }
 
@@ -21,16 +23,17 @@ export function offersIn(cloudProfile: unknown, region: string): Offers {
   // What is wrong in the profile is not this Shoot's fault.
   const read = createReader();
   const capabilities = capabilitiesIn(cloudProfile);
-  const images = new Map<string, ImageVersion | undefined>();
+  const images = new Map<string, Map<string, ImageVersion | undefined>>();
   return {
     cloudProfile,
     machineTypes: machineTypesIn(cloudProfile),
     regions,
     zones: byName(memberAt(regions.get(region), 'zones')),
     findImage: (name, version) => {
-      const key = `${name}\n${version}`;
-      if (!images.has(key)) images.set(key, findImageVersion(cloudProfile, name, version, read, capabilities));
-      return images.get(key);
+      const versions = images.get(name) ?? new Map<string, ImageVersion | undefined>();
+      if (!versions.has(version))
+        images.set(name, versions.set(version, findImageVersion(cloudProfile, name, version, read, capabilities)));
+      return versions.get(version);
     },
   };
 }

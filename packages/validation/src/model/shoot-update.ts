@@ -27,7 +27,7 @@ export interface ExistingPair extends PoolPair {
   readonly before: Pool;
 }
 
-const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
+export const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
   shoot,
   settings,
   defects: shoot.defects,
@@ -115,7 +115,7 @@ const poolChange = ({ old }: ShootUpdate, { pool, before }: PoolPair): VersionCh
 export const isComparable = ({ from, to, isStepwise }: VersionChange): boolean =>
   to !== '' && comparisonResult(to, '<', from).ok && (!isStepwise || minorSkipResult(from, to).ok);
 
-const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
+export const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
 
 export const isDowngrade = ({ from, to }: VersionChange): boolean => to !== '' && holds(comparisonResult(to, '<', from));
 

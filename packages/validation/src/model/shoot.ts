@@ -61,6 +61,9 @@ const text = (value: unknown, parent: Members, name: string, path: FieldPath, re
 const section = (value: unknown, parent: Members, name: string, path: FieldPath, read: Reader): Members | undefined =>
   value === undefined || (isMembers(value) && Object.hasOwn(parent, name)) ? value : read.members(parent, path, name);
 
+const present = (value: unknown, parent: Members, name: string): unknown =>
+  value !== undefined && value !== null && Object.hasOwn(parent, name) ? value : undefined;
+
 const imageOf = (machine: Members, path: FieldPath, read: Reader): PoolImage | undefined => {
   const image = section(machine['image'], machine, 'image', path, read);
   if (!image) return undefined;
@@ -68,7 +71,7 @@ const imageOf = (machine: Members, path: FieldPath, read: Reader): PoolImage | u
   return {
     name: text(image['name'], image, 'name', at, read) ?? '',
     version: text(image['version'], image, 'version', at, read) ?? '',
-    providerConfig: memberAt(image, 'providerConfig'),
+    providerConfig: present(image['providerConfig'], image, 'providerConfig'),
   };
 };
 
@@ -95,8 +98,8 @@ function readPool(entry: unknown, index: number, path: FieldPath, inherited: Inh
     cri: cri && (text(cri['name'], cri, 'name', path.child('cri'), read) ?? ''),
     volume: section(worker['volume'], worker, 'volume', path, read),
     dataVolumes: worker['dataVolumes'] === undefined ? [] : read.list(worker, path, 'dataVolumes'),
-    maxSurge: memberAt(worker, 'maxSurge'),
-    maxUnavailable: memberAt(worker, 'maxUnavailable'),
+    maxSurge: present(worker['maxSurge'], worker, 'maxSurge'),
+    maxUnavailable: present(worker['maxUnavailable'], worker, 'maxUnavailable'),
     machineControllerManager: section(worker['machineControllerManager'], worker, 'machineControllerManager', path, read),
     pinnedVersion,
     version: pinnedVersion ?? inherited.version,

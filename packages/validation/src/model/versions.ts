@@ -1,4 +1,4 @@
-import { comparisonResult, parseVersion, timeOf, type Version, type VersionOperator } from '@gardener-inplace/api';
+import { comparisonResult, orderVersions, parseVersion, timeOf, type Version, type VersionOperator } from '@gardener-inplace/api';
 import type { FieldPath } from '../rule.js';
 import { entriesOf, memberAt, textOf, type Defect } from './input.js';
 
@@ -193,3 +193,9 @@ export function whyInactive(version: Expirable, now: number | undefined): 'expir
   const stage = stageOf(version, now);
   return stage === 'expired' || stage === 'unavailable' ? stage : undefined;
 }
+
+/** Text that is not a version comes before every version. */
+export const order = (a: string, b: string): number => {
+  const result = orderVersions(a, b);
+  return result.ok ? result.value : Number(orderVersions(a, a).ok) - Number(orderVersions(b, b).ok);
+};

@@ -1,6 +1,7 @@
-import { requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { comparisonResult, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
+import { withImage } from '../defaulting/chosen-shoot.js';
 import {
   isOfferedFor,
   isReachableFrom,
@@ -15,8 +16,9 @@ import {
 import { memberAt, membersOf, textOf } from '../model/input.js';
 import { byName, machineTypesIn, type MachineTypes } from '../model/machine-types.js';
 import { immediateOperations } from '../model/operations.js';
+import { holds } from '../model/shoot-update.js';
 import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import { instantOf } from '../model/versions.js';
+import { instantOf, minorOf, order, stageOf } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { judgeShoot } from '../verdict.js';
 import { chooseVersion, isHigher, windowFrom, type Choice, type MaintenanceReason, type Window } from './maintenance-choice.js';
@@ -30,6 +32,8 @@ export interface MaintenanceUpdate {
   readonly window: { readonly begin: string; readonly end: string };
   /** Why the API server would refuse the updates of that window. They are one change, so none of them happens. */
   readonly blockedBy: readonly FieldError[];
+  /** Set for a new image or Kubernetes minor of a pool, which drains its nodes. A patch only restarts the kubelets. */
+  readonly drains?: true;
 }
 
 /** A version in use, and its next update. */
@@ -42,6 +46,10 @@ export interface MaintainedVersion {
   readonly version: string;
   /** Absent if nothing in the CloudProfile ever moves it. */
   readonly next?: MaintenanceUpdate;
+  /** If `next` is a patch or fails: what follows it, up to the first new image or minor, or else the last failure. Absent without either. */
+  readonly later?: readonly MaintenanceUpdate[];
+  /** Set if an in-place pool can reach none of the newer versions of its image: the nearest one, and why the server refuses it. */
+  readonly unreachable?: { readonly version: string; readonly reasons: readonly FieldError[] };
 }
 
 /** Bounds the forecast for profiles with thousands of dates. */
@@ -72,30 +80,58 @@ export function nextMaintenance(request: {
   const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
   let shoot = readShoot(completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }), 'shipped');
   const versions = versionsOf(shoot);
-  const updates = new Map<number, MaintenanceUpdate>();
+  const stored = shoot;
+  const courses = versions.map((): MaintenanceUpdate[] => []);
+  const isTold = (version: MaintainedVersion, index: number): boolean => isBeyondPatch(version, courses[index]!.at(-1)?.to);
   const timeWindow = memberAt(shoot.spec, 'maintenance', 'timeWindow');
   const dates = datesIn(catalog);
   const isRequested = immediateOperations(shoot).some(({ name }) => name === 'maintain');
   let upcoming: Window = isRequested ? { begin: now, end: now } : windowFrom(timeWindow, now);
-  for (let count = 0; count < maxWindows && updates.size < versions.length && !shoot.isInDeletion; count += 1) {
+  for (let count = 0; count < maxWindows && !versions.every(isTold) && !shoot.isInDeletion; count += 1) {
     const { begin, end } = upcoming;
     const { choices, changed } = maintain(shoot, cloudProfile, catalog, begin);
     const moves = choices.some((choice) => choice?.to !== undefined);
     const blockedBy = moves ? refusals(shoot.object, changed, cloudProfile, begin) : [];
     for (const [index, choice] of choices.entries()) {
-      if (choice && !updates.has(index)) updates.set(index, { ...choice, window: { begin: format(begin), end: format(end) }, blockedBy });
+      const version = versions[index]!;
+      const last = courses[index]!.at(-1);
+      if (choice === undefined || isTold(version, index) || (last && last.to === choice.to)) continue;
+      const drains = version.pool !== undefined && isBeyondPatch(version, choice.to);
+      courses[index]!.push({ ...choice, window: { begin: format(begin), end: format(end) }, blockedBy, ...(drains && { drains }) });
     }
     const hasMoved = moves && blockedBy.length === 0;
     // By a later window, an in-place update that runs today has ended.
     shoot = readShoot(withValueAt(hasMoved ? changed : shoot.object, ['status'], undefined), 'shipped');
-    const later = hasMoved ? end : dates.find((date) => date > begin);
+    const later = hasMoved || (moves && count === 0) ? end : dates.find((date) => date > begin);
     if (later === undefined) break;
     upcoming = windowFrom(timeWindow, later);
   }
   return versions.map((version, index) => {
-    const next = updates.get(index);
-    return next ? { ...version, next } : version;
+    const [next, ...following] = courses[index]!;
+    const later = following.slice(0, following.findLastIndex(({ to }) => to === undefined || isBeyondPatch(version, to)) + 1);
+    const pool = version.image === undefined || isTold(version, index) ? undefined : stored.poolsByName.get(version.pool!);
+    const unreachable = pool?.isInPlace && unreachableImage(stored, pool, cloudProfile, catalog, now);
+    return { ...version, ...(next && { next }), ...(later.length > 0 && { later }), ...(unreachable && { unreachable }) };
   });
+}
+
+const isBeyondPatch = ({ image, version }: MaintainedVersion, to: string | undefined): boolean =>
+  to !== undefined && (image !== undefined || minorOf(to) !== minorOf(version));
+
+/** Maintenance passes over versions that do not fit, so such a pool looks as if it were up to date. */
+function unreachableImage(shoot: ShootView, pool: Pool, cloudProfile: CloudProfile, catalog: ImageCatalog, time: number) {
+  const { name = '', version: current = '' } = pool.image ?? {};
+  const types = machineTypesIn(cloudProfile);
+  // A twin that differs only in its suffix is not newer.
+  const newer = catalog.versions
+    .filter((offer) => offer.image === name && holds(comparisonResult(offer.version, '>', current)))
+    .filter((offer) => !['preview', 'unavailable'].includes(stageOf(offer, time)))
+    .sort((a, b) => order(a.version, b.version));
+  const nearest = newer.find((offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64')) ?? newer[0];
+  if (nearest === undefined || newer.some((offer) => fits(offer, pool, types))) return undefined;
+  const { version } = nearest;
+  const reasons = refusals(shoot.object, withImage(shoot, pool, name, version).object, cloudProfile, time);
+  return reasons.length === 0 ? undefined : { version, reasons };
 }
 
 const format = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');

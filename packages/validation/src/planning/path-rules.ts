@@ -1,6 +1,7 @@
-import { comparisonResult, minorSkipResult, type CloudProfile } from '@gardener-inplace/api';
-import { isReachableFrom, runsKubelet, whyUnreachable, type ImageCatalog } from '../model/cloud-profile.js';
-import type { Expirable } from '../model/versions.js';
+import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inplace/api';
+import { runsKubelet, type ImageCatalog } from '../model/cloud-profile.js';
+import { holds } from '../model/shoot-update.js';
+import { stageOf } from '../model/versions.js';
 
 /** What a pool runs. */
 export interface PoolVersions {
@@ -17,6 +18,8 @@ export interface UpdateStep extends PoolVersions {
   readonly rulesBroken: readonly string[];
   /** Which of the step's new versions have expired. Existing pools may still use them. Absent if none has. */
   readonly expired?: readonly ('kubernetes' | 'image')[];
+  /** The version that the control plane must get first, because a pool with a version of its own would pass it. Otherwise absent. */
+  readonly controlPlane?: string;
 }
 
 /** Why a step is not allowed. */
@@ -24,6 +27,8 @@ export interface PathReason {
   /** Position in `steps`. */
   readonly step: number;
   readonly rule: string;
+  /** The field of the Shoot that is in the way. Absent without a Shoot, and for the rules `PATH-01` to `PATH-04`. */
+  readonly field?: string;
   /** Human-readable description. */
   readonly detail: string;
 }
@@ -36,6 +41,8 @@ export interface UpdatePath {
   readonly steps: readonly UpdateStep[];
   /** One entry for each rule that a step breaks; empty when possible. */
   readonly reasons: readonly PathReason[];
+  /** What was not checked, so that Gardener may still refuse a step. Absent if a stored Shoot was given. */
+  readonly warnings?: readonly string[];
 }
 
 /** The versions that a pool runs and should reach, and the CloudProfile that offers the steps between them. */
@@ -50,6 +57,18 @@ export interface UpdatePathRequest {
   readonly now?: string;
   /** Versions of every API server the nodes talk to; a kubelet is never newer than the oldest. Left out: not checked. */
   readonly apiServers?: readonly string[];
+}
+
+/** The same for the pools of a Shoot, or with a part of the target left open. */
+export interface PathRequest extends Omit<UpdatePathRequest, 'current' | 'target'> {
+  /** The stored Shoot. With it, `judgeShoot` judges every step, and `now` is required. Default: only versions are checked. */
+  readonly shoot?: Shoot;
+  /** The name of the Shoot's pool. Default: all its in-place pools, which must run the same versions. */
+  readonly pool?: string;
+  /** What the pool runs now. Default: what the Shoot says. */
+  readonly current?: Partial<PoolVersions>;
+  /** The versions to reach. One that is left out stays as it is, unless the other cannot be reached that way. */
+  readonly target: Partial<PoolVersions>;
 }
 
 /** The rules that only update paths name. */
@@ -88,79 +107,44 @@ export const pathRules = [
   },
 ] as const;
 
-/** What decides whether a step is allowed. */
+/** What those rules look at. */
 export interface PathContext {
   readonly target: PoolVersions;
   readonly catalog: ImageCatalog;
-  /** The stage of a version now. */
-  readonly stageOf: (version: Expirable) => string;
+  readonly now: number | undefined;
   readonly apiServers: readonly string[];
 }
 
 /** A rule that a step breaks. */
-export interface Broken {
-  readonly rule: string;
-  readonly detail: string;
+export type Broken = Omit<PathReason, 'step'>;
+
+export type Image = PoolVersions['image'];
+
+export const isSameImage = (a: Image, b: Image): boolean => a.name === b.name && a.version === b.version;
+
+/** Undefined if the version is not offered. */
+export function kubernetesStage(version: string, { catalog, now }: PathContext): string | undefined {
+  const offer = catalog.kubernetes.find((each) => each.version === version);
+  return offer && stageOf(offer, now);
 }
 
-const holds = (result: { readonly ok: boolean; readonly value?: boolean }): boolean => result.ok && result.value === true;
-
-/** What is wrong with a step to another Kubernetes version. */
-export function kubernetesBroken(from: string, to: string, { target, catalog, stageOf }: PathContext): readonly Broken[] {
-  if (from === to) return [];
-  const lower = comparisonResult(to, '<', from);
-  const skip = minorSkipResult(from, to);
-  if (!lower.ok || !skip.ok) return [{ rule: 'V-SHOOT-13', detail: `${from} and ${to} cannot be compared` }];
-  const offer = catalog.kubernetes.find(({ version }) => version === to);
-  const broken: Broken[] = [];
-  if (lower.value) broken.push({ rule: 'V-SHOOT-10', detail: `Kubernetes cannot go back from ${from} to ${to}` });
-  if (skip.value) {
-    const detail = `Kubernetes cannot go from ${from} to ${to}: a pool that is updated in place takes one minor at a time`;
-    broken.push({ rule: 'V-SHOOT-11', detail });
-  }
-  if (!offer) broken.push({ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` });
-  if (offer && stageOf(offer) === 'unavailable') broken.push({ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` });
-  if (offer && to !== target.kubernetes && stageOf(offer) === 'preview')
-    broken.push({ rule: 'PATH-02', detail: `Kubernetes ${to} is a preview and cannot be an intermediate step` });
-  return broken;
-}
-
-/** What is wrong with a step to another image version. */
-export function imageBroken(
-  from: PoolVersions['image'],
-  to: PoolVersions['image'],
-  { target, catalog, stageOf }: PathContext,
-): readonly Broken[] {
-  if (from.name === to.name && from.version === to.version) return [];
-  const broken: Broken[] = [];
-  if (from.name !== to.name) broken.push({ rule: 'V-SHOOT-07', detail: `image ${from.name} cannot become ${to.name} in place` });
-  const offer = catalog.find(to.name, to.version);
-  if (!offer) return [...broken, { rule: 'V-ADM-01', detail: `the CloudProfile has no version ${to.version} of image ${to.name}` }];
-  const lower = comparisonResult(to.version, '<', from.version);
-  if (!lower.ok) broken.push({ rule: 'V-SHOOT-16', detail: `image versions ${from.version} and ${to.version} cannot be compared` });
-  const isBack = holds(lower);
-  if (isBack) broken.push({ rule: 'V-SHOOT-15', detail: `the image cannot go back from ${from.version} to ${to.version}` });
-  if (!isReachableFrom(offer, from.version))
-    broken.push({
-      rule: 'V-ADM-03',
-      detail: `image version ${to.version} cannot be reached in place from ${from.version}: ${whyUnreachable(offer)}`,
-    });
-  const stage = stageOf(offer);
-  if (stage === 'unavailable') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} is not available yet` });
-  if (isBack && stage === 'expired') broken.push({ rule: 'V-ADM-05', detail: `image version ${to.version} has expired` });
-  if (to.version !== target.image.version && stage === 'preview')
-    broken.push({ rule: 'PATH-02', detail: `image version ${to.version} is a preview and cannot be an intermediate step` });
-  return broken;
-}
-
-/** Whether a version has expired. The server lets a pool that exists go to one, as its own forced updates do. */
-export const isExpiredKubernetes = (version: string, { catalog, stageOf }: PathContext): boolean =>
-  catalog.kubernetes.some((offer) => offer.version === version && stageOf(offer) === 'expired');
-
-export const isExpiredImage = ({ name, version }: PoolVersions['image'], { catalog, stageOf }: PathContext): boolean => {
+export function imageStage({ name, version }: Image, { catalog, now }: PathContext): string | undefined {
   const offer = catalog.find(name, version);
-  return offer !== undefined && stageOf(offer) === 'expired';
-};
+  return offer && stageOf(offer, now);
+}
+
+const preview = (what: string): Broken => ({ rule: 'PATH-02', detail: `${what} is a preview and cannot be an intermediate step` });
+
+/** What is wrong with a step to a Kubernetes version, from whichever other. */
+export function kubernetesBroken(to: string, context: PathContext): readonly Broken[] {
+  const stage = kubernetesStage(to, context);
+  if (stage === undefined) return [{ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` }];
+  if (stage === 'unavailable') return [{ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` }];
+  return stage === 'preview' && to !== context.target.kubernetes ? [preview(`Kubernetes ${to}`)] : [];
+}
+
+export const imageBroken = (to: Image, context: PathContext): readonly Broken[] =>
+  imageStage(to, context) === 'preview' && to.version !== context.target.image.version ? [preview(`image version ${to.version}`)] : [];
 
 /** What is wrong with running two versions together. */
 export function togetherBroken({ kubernetes, image }: PoolVersions, { catalog, apiServers }: PathContext): readonly Broken[] {

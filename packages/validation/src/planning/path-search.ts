@@ -1,5 +1,8 @@
-/** A broken rule weighs more than any number of expired versions, and one of those more than any number of updates. */
-export const weights = { rule: 2 ** 32, expired: 2 ** 16, update: 1 } as const;
+/**
+ * Each weighs more than any number of the next. An obstacle is something else in the Shoot that has to change first, so a path is still
+ * of use with it.
+ */
+export const weights = { rule: 2 ** 39, obstacle: 2 ** 26, expired: 2 ** 13, update: 1 } as const;
 
 /** Positions on the two axes. */
 export interface Stop {
@@ -9,6 +12,8 @@ export interface Stop {
 
 /** What steps cost. On one axis that doesn't depend on the other, except for what runs together. */
 export interface Costs {
+  /** The axis on which a way may end anywhere. */
+  readonly open: keyof Stop | undefined;
   /** For each Kubernetes version: the cost of going there, from each. */
   readonly kubernetes: readonly Float64Array[];
   /** For each image: the cost of going there, from each. */
@@ -35,11 +40,16 @@ function lower(known: Float64Array, steps: Float64Array | undefined, ahead: numb
  * each holds the stops that one update more has brought closer. A step changes Kubernetes first, then the image. Ways that cost
  * the limit or more are not followed.
  */
-function costsToTheEnd({ kubernetes, image, together }: Costs, limit: number): readonly Float64Array[] {
+function costsToTheEnd({ kubernetes, image, together, open }: Costs, limit: number): readonly Float64Array[] {
   const rest = table(image, kubernetes, limit);
   const halfway = table(kubernetes, image, limit);
-  rest.at(-1)?.fill(0, -1);
-  let wave = new Set([image.length * kubernetes.length - 1]);
+  let wave = new Set<number>();
+  for (let k = open === 'kubernetes' ? 0 : kubernetes.length - 1; k < kubernetes.length; k++) {
+    for (let i = open === 'image' ? 0 : image.length - 1; i < image.length; i++) {
+      rest[i]![k] = 0;
+      wave.add(k * image.length + i);
+    }
+  }
   while (wave.size > 0) {
     const changed = new Set<number>();
     for (const stop of wave) {

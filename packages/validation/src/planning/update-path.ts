@@ -1,85 +1,92 @@
-import { orderVersions, type Input } from '@gardener-inplace/api';
-import { readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
+import { requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { completeVersion } from '../defaulting/kubernetes-versions.js';
+import { isUsableInPlace, readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, membersOf, settingsOf, textsOf } from '../model/input.js';
-import { beginsWith, highestVersion, prefixOf, stageOf, type Expirable } from '../model/versions.js';
+import { beginsWith, highestVersion, order, prefixOf } from '../model/versions.js';
+import { fieldPath } from '../rule.js';
+import { costsOf, type Axes } from './path-costs.js';
+import { barePool, shootPools, type PathPools } from './path-pools.js';
 import {
   imageBroken,
-  isExpiredImage,
-  isExpiredKubernetes,
+  imageStage,
+  isSameImage,
   kubernetesBroken,
+  kubernetesStage,
   togetherBroken,
-  type Broken,
+  type Image,
   type PathContext,
+  type PathRequest,
   type PoolVersions,
   type UpdatePath,
-  type UpdatePathRequest,
   type UpdateStep,
 } from './path-rules.js';
-import { cheapestWay, weights, type Costs } from './path-search.js';
-
-type Image = PoolVersions['image'];
-
-/** Text that is not a version comes before every version. */
-export const order = (a: string, b: string): number => {
-  const result = orderVersions(a, b);
-  return result.ok ? result.value : Number(orderVersions(a, a).ok) - Number(orderVersions(b, b).ok);
-};
+import { cheapestWay, weights } from './path-search.js';
 
 const between = (offers: readonly string[], ...ends: readonly string[]): readonly string[] =>
   [...new Set(offers)].filter((version) => !ends.includes(version)).sort(order);
 
-/** The Kubernetes versions that a path may use, from the current one to the target. Just one if they are equal. */
-const kubernetesStops = (from: string, to: string, { kubernetes }: ImageCatalog): readonly string[] => {
-  const offers = kubernetes.map(({ version }) => version);
-  return from === to ? [from] : [from, ...between(offers, from, to), to];
-};
+/** The Kubernetes versions that a path may use, from the current one to the target. Just one if they are equal, and the target is fixed. */
+function kubernetesStops(from: string, to: string, isOpen: boolean, { kubernetes }: ImageCatalog): readonly string[] {
+  const others = between(
+    kubernetes.map(({ version }) => version),
+    from,
+    to,
+  );
+  if (from === to) return isOpen ? [from, ...others] : [from];
+  return [from, ...others, to];
+}
 
 /** The same for images. A third image is never used: changing the image twice breaks more rules than it can avoid. */
-function imageStops(from: Image, to: Image, { versions }: ImageCatalog): readonly Image[] {
-  if (from.name === to.name && from.version === to.version) return [from];
+function imageStops(from: Image, to: Image, isOpen: boolean, { versions }: ImageCatalog): readonly Image[] {
   const offersOf = ({ name }: Image): readonly Image[] => {
     const offers = versions.filter(({ image }) => image === name).map(({ version }) => version);
     const ends = [from, to].filter((end) => end.name === name).map(({ version }) => version);
     return between(offers, ...ends).map((version) => ({ name, version }));
   };
+  if (isSameImage(from, to)) return isOpen ? [from, ...offersOf(from)] : [from];
   return [from, ...offersOf(from), ...(from.name === to.name ? [] : offersOf(to)), to];
 }
 
-interface Step {
-  readonly from: PoolVersions;
-  readonly to: PoolVersions;
-  readonly broken: readonly Broken[];
-}
-
-const isSameImage = (a: PoolVersions['image'], b: PoolVersions['image']): boolean => a.name === b.name && a.version === b.version;
-
-const stepOf = ({ from, to, broken }: Step, context: PathContext): UpdateStep => {
+function judgeStep(from: PoolVersions, to: PoolVersions, pools: PathPools, context: PathContext) {
   const changes: ('kubernetes' | 'image')[] = [];
   if (to.kubernetes !== from.kubernetes) changes.push('kubernetes');
   if (!isSameImage(to.image, from.image)) changes.push('image');
-  const expired = changes.filter((change) =>
-    change === 'kubernetes' ? isExpiredKubernetes(to.kubernetes, context) : isExpiredImage(to.image, context),
-  );
-  return { ...to, changes, rulesBroken: broken.map(({ rule }) => rule), ...(expired.length > 0 && { expired }) };
-};
-
-/** What each step costs, by the positions of the stops on their axes. */
-const costsOf = (kubernetes: readonly string[], images: readonly PoolVersions['image'][], context: PathContext): Costs => {
-  const rules = (broken: readonly Broken[]): number => broken.length * weights.rule;
-  return {
-    kubernetes: kubernetes.map((to) => {
-      const expired = isExpiredKubernetes(to, context) ? weights.expired : 0;
-      return Float64Array.from(kubernetes, (from) => (from === to ? 0 : expired + rules(kubernetesBroken(from, to, context))));
-    }),
-    image: images.map((to) => {
-      const expired = isExpiredImage(to, context) ? weights.expired : 0;
-      return Float64Array.from(images, (from) => (isSameImage(from, to) ? 0 : expired + rules(imageBroken(from, to, context))));
-    }),
-    together: kubernetes.map((version) =>
-      Float64Array.from(images, (image) => rules(togetherBroken({ kubernetes: version, image }, context))),
-    ),
+  const broken = [
+    ...pools.judge(from, to),
+    ...(changes.includes('kubernetes') ? kubernetesBroken(to.kubernetes, context) : []),
+    ...(changes.includes('image') ? imageBroken(to.image, context) : []),
+    ...togetherBroken(to, context),
+  ];
+  const stages = { kubernetes: kubernetesStage(to.kubernetes, context), image: imageStage(to.image, context) };
+  const expired = changes.filter((change) => stages[change] === 'expired');
+  const controlPlane = pools.controlPlaneAt(to.kubernetes);
+  const step: UpdateStep = {
+    ...to,
+    changes,
+    rulesBroken: broken.map(({ rule }) => rule),
+    ...(expired.length > 0 && { expired }),
+    ...(pools.isPinned && controlPlane !== pools.controlPlaneAt(from.kubernetes) && { controlPlane }),
   };
-};
+  return { step, broken };
+}
+
+/** Only a path that can be taken, perhaps after another change of the Shoot, is worth changing a version that was not asked for. */
+function stopsOf(pools: PathPools, context: PathContext, open: Axes['open']): readonly PoolVersions[] {
+  const { current } = pools;
+  const { target, catalog } = context;
+  function searchWith(axis: Axes['open']) {
+    const kubernetes = kubernetesStops(current.kubernetes, target.kubernetes, axis === 'kubernetes', catalog);
+    const images = imageStops(current.image, target.image, axis === 'image', catalog);
+    const costs = costsOf({ kubernetes, images, open: axis }, pools, context);
+    return (limit?: number) =>
+      cheapestWay(costs, limit)?.map((stop) => ({ kubernetes: kubernetes[stop.kubernetes]!, image: images[stop.image]! }));
+  }
+  const asAsked = searchWith(undefined);
+  const allowed = asAsked(weights.obstacle);
+  if (allowed !== undefined) return allowed;
+  const wider = open && searchWith(open);
+  return wider?.(weights.obstacle) ?? asAsked(weights.rule) ?? wider?.(weights.rule) ?? asAsked() ?? [current, target];
+}
 
 const missing = (name: string): TypeError =>
   new TypeError(
@@ -87,7 +94,7 @@ const missing = (name: string): TypeError =>
   );
 
 /** One end of the path. A leading `v` is dropped, unless the profile spells the version that way. */
-function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCatalog): PoolVersions {
+function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCatalog): Partial<PoolVersions> {
   if (!isMembers(given)) throw missing(end);
   const stringAt = (...path: readonly string[]): string => {
     const value = path.reduce<unknown>((parent, name) => membersOf(parent)[name], given);
@@ -95,71 +102,82 @@ function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCat
     return value.trim();
   };
   const plain = (version: string): string => version.replace(/^v(?=\d)/i, '');
-  const [kubernetes, name, version] = [stringAt('kubernetes'), stringAt('image', 'name'), stringAt('image', 'version')];
+  const kubernetes = (version: string): string =>
+    catalog.kubernetes.some((offer) => offer.version === version) ? version : plain(version);
+  const image = (name: string, version: string): Image => ({ name, version: catalog.find(name, version) ? version : plain(version) });
+  // Beside an unknown key, a missing one is probably misspelt.
+  const isRead = (key: string): boolean =>
+    given[key] !== undefined || Object.keys(given).some((each) => each !== 'kubernetes' && each !== 'image');
   return {
-    kubernetes: catalog.kubernetes.some((offer) => offer.version === kubernetes) ? kubernetes : plain(kubernetes),
-    image: { name, version: catalog.find(name, version) ? version : plain(version) },
+    ...(isRead('kubernetes') && { kubernetes: kubernetes(stringAt('kubernetes')) }),
+    ...(isRead('image') && { image: image(stringAt('image', 'name'), stringAt('image', 'version')) }),
   };
 }
 
-/** A target such as `1.35` means the highest version that begins so, a supported one if there is any. */
-function completed(version: string, offers: readonly (Expirable & { readonly version: string })[], now: number | undefined): string {
-  const prefix = /^\d{1,15}(\.\d{1,15})?$/.test(version) ? prefixOf(version) : 'complete';
-  if (typeof prefix === 'string' || offers.some((offer) => offer.version === version)) return version;
-  const fitting = offers.filter((offer) => beginsWith(offer.version, prefix));
-  return highestVersion(fitting.filter((offer) => stageOf(offer, now) === 'supported')) ?? highestVersion(fitting) ?? version;
+const isShort = (version: string): boolean => /^\d{1,15}(\.\d{1,15})?$/.test(version);
+
+/** Where the server would choose none, such as among previews, the highest version with that beginning stands in. */
+function completedImage(image: Image, pools: PathPools, { versions }: ImageCatalog): Image {
+  const prefix = prefixOf(image.version);
+  if (typeof prefix === 'string' || !isShort(image.version) || isSameImage(image, pools.current.image)) return image;
+  const chosen = pools.complete(image);
+  if (chosen.ok) return { ...image, version: chosen.version };
+  const fitting = versions.filter((offer) => offer.image === image.name && beginsWith(offer.version, prefix));
+  const usable = fitting.filter((offer) => isUsableInPlace(offer) && !pools.refusesImage({ ...image, version: offer.version }));
+  return { ...image, version: highestVersion(usable) ?? highestVersion(fitting) ?? image.version };
 }
 
-function contextOf(request: Input<UpdatePathRequest>): PathContext & { readonly current: PoolVersions } {
-  const given: Partial<typeof request> = request ?? {};
-  const { now } = settingsOf(given.now === undefined ? {} : { now: given.now });
-  const catalog = readImageCatalog(given.cloudProfile, { vocabulary: 'shipped' });
-  const [current, typed] = [versionsOf(given.current, 'current', catalog), versionsOf(given.target, 'target', catalog)];
-  if (given.cloudProfile === undefined || given.cloudProfile === null) throw missing('cloudProfile');
-  const images = catalog.versions.filter(({ image }) => image === typed.image.name);
-  const target = {
-    kubernetes: typed.kubernetes === current.kubernetes ? typed.kubernetes : completed(typed.kubernetes, catalog.kubernetes, now),
-    image: isSameImage(typed.image, current.image) ? typed.image : { ...typed.image, version: completed(typed.image.version, images, now) },
-  };
-  // Every pair of versions is compared, so the dates of each are parsed only once.
-  const stages = new Map<Expirable, string>([...catalog.kubernetes, ...catalog.versions].map((offer) => [offer, stageOf(offer, now)]));
-  return { current, target, catalog, stageOf: (offer) => stages.get(offer) ?? stageOf(offer, now), apiServers: textsOf(given.apiServers) };
+function completedKubernetes(version: string, { current }: PathPools, { kubernetes }: ImageCatalog, now: number | undefined): string {
+  if (!isShort(version) || version === current.kubernetes || kubernetes.some((offer) => offer.version === version)) return version;
+  return completeVersion({ path: fieldPath('target'), version, stored: undefined }, kubernetes, now).value;
 }
 
 /**
  * Finds the shortest sequence of in-place updates from one pair of Kubernetes and image versions to another. One step may change both.
- * Among equally short paths, the one that reaches newer versions sooner wins.
+ * Among equally short paths, the one that reaches newer versions sooner wins. Pass the stored Shoot, and every step is one that
+ * `judgeShoot` accepts. A target such as `1.35` is completed as the server completes it.
  *
  * A preview version is used only as the target, and a version that is not yet available is never used. Expired versions are avoided
- * even if that makes the path longer; unavoidable ones are listed in `expired`. If no path is allowed, returns the one that breaks the
- * fewest rules, with the reasons.
+ * even if that makes the path longer; unavoidable ones are listed in `expired`. If no path is allowed, returns the one that comes
+ * closest, with the reasons.
  *
  * ```ts
- * const path = planUpdatePath({ current, target, cloudProfile, now: new Date().toISOString() });
+ * const path = planUpdatePath({ shoot, pool: 'workers', target: { kubernetes: '1.36' }, cloudProfile, now: new Date().toISOString() });
  * path.steps.map(({ kubernetes, image }) => `${kubernetes} on ${image.version}`);
  * ```
- * @throws TypeError if `current`, `target` or `cloudProfile` is missing, or `now` is not a time.
+ * @throws TypeError if `target`, `cloudProfile` or both `shoot` and `current` are missing, the Shoot lacks the pool, or `now` is not a time.
  */
-export function planUpdatePath(request: Input<UpdatePathRequest>): UpdatePath {
-  const context = contextOf(request);
-  const { current, target, catalog } = context;
-  const kubernetes = kubernetesStops(current.kubernetes, target.kubernetes, catalog);
-  const images = imageStops(current.image, target.image, catalog);
-  const costs = costsOf(kubernetes, images, context);
-  // Usually a path exists that breaks no rule, and searching only for those is much faster.
-  const way = (cheapestWay(costs, weights.rule) ?? cheapestWay(costs) ?? []).map((stop) => ({
-    kubernetes: kubernetes[stop.kubernetes] ?? target.kubernetes,
-    image: images[stop.image] ?? target.image,
-  }));
-  const steps = way.slice(1).map((to, step) => {
-    const from = way[step] ?? current;
-    const broken = [
-      ...kubernetesBroken(from.kubernetes, to.kubernetes, context),
-      ...imageBroken(from.image, to.image, context),
-      ...togetherBroken(to, context),
-    ];
-    return { from, to, broken };
-  });
-  const reasons = steps.flatMap(({ broken }, step) => broken.map(({ rule, detail }) => ({ step, rule, detail })));
-  return { possible: reasons.length === 0, steps: steps.map((step) => stepOf(step, context)), reasons };
+export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
+  const given: Partial<typeof request> = request ?? {};
+  const settings = settingsOf(given.now === undefined ? {} : { now: given.now });
+  const catalog = readImageCatalog(given.cloudProfile, settings);
+  const current = given.shoot && given.current === undefined ? {} : versionsOf(given.current, 'current', catalog);
+  const asked = versionsOf(given.target, 'target', catalog);
+  if (Object.keys(asked).length === 0) throw missing('target.kubernetes or target.image');
+  if (given.cloudProfile === undefined || given.cloudProfile === null) throw missing('cloudProfile');
+
+  function readPools(): PathPools {
+    if (given.shoot) {
+      const now = new Date(requireTime(given.now, 'planUpdatePath: now'));
+      const objects = { shoot: toPlain<Shoot>(given.shoot), cloudProfile: toPlain<CloudProfile>(request.cloudProfile) };
+      return shootPools({ ...objects, pool: given.pool, now, current }, catalog);
+    }
+    const { kubernetes, image } = current;
+    if (kubernetes === undefined || image === undefined)
+      throw missing(`current.${kubernetes === undefined ? 'kubernetes' : 'image.name'} (a string)`);
+    return barePool({ kubernetes, image }, catalog, settings);
+  }
+  const pools = readPools();
+  const { kubernetes, image } = { ...pools.current, ...asked };
+  const target = {
+    kubernetes: completedKubernetes(kubernetes, pools, catalog, settings.now),
+    image: completedImage(image, pools, catalog),
+  };
+  const context = { target, catalog, now: settings.now, apiServers: textsOf(given.apiServers) };
+  const open = (['kubernetes', 'image'] as const).find((part) => asked[part] === undefined);
+  const stops = stopsOf(pools, context, open);
+  const judged = stops.slice(1).map((to, index) => judgeStep(stops[index]!, to, pools, context));
+  const reasons = judged.flatMap(({ broken }, step) => broken.map((each) => ({ step, ...each })));
+  const { warnings } = pools;
+  return { possible: reasons.length === 0, steps: judged.map(({ step }) => step), reasons, ...(warnings.length > 0 && { warnings }) };
 }

@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'node:assert';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { mapPools, withValueAt } from '../../src/defaulting/edits.js';
-import { admissionRulesOfChoices, updateRulesOfChoices } from '../../src/form/choice-rules.js';
+import { dependentRules } from '../../src/form/choice-rules.js';
 import {
   judgeShoot,
   shootUpdate,
@@ -46,6 +46,19 @@ const verdict = ({ cloudProfile, options }: Case, old: unknown, shoot: unknown, 
 
 const canBeStop = ({ classification, current }: VersionChoice): boolean => !current && !['preview', 'unavailable'].includes(classification);
 
+/** From two Shoots: the stored one or the draft, where that is not the first. */
+const drafts: readonly ((one: Case['shoot'], other: Case['shoot']) => { old?: unknown; shoot?: unknown })[] = [
+  () => ({}),
+  (one) => ({ old: inPool(one, ['name'], 'former') }),
+  (one) => ({ old: inPool(one, ['name'], 'former'), shoot: inPool(one, ['machine', 'image'], undefined) }),
+  (one) => ({ shoot: inPool(one, ['machine', 'image', 'version'], '2.0') }),
+  (one) => ({ shoot: inPool(one, ['machine', 'architecture'], 'arm64') }),
+  (one) => ({ shoot: inPool(one, ['minimum'], 9) }),
+  (one) => ({ shoot: inPool(one, ['kubernetes', 'version'], '1.33.9') }),
+  (one) => ({ shoot: withValueAt(one, ['spec', 'kubernetes', 'version'], '1.34.1') }),
+  (one, other) => ({ shoot: { ...one, spec: other.spec } }),
+];
+
 describe('the choices of a form', () => {
   it('have the errors of judgeShoot as their reasons', () => {
     const codes = new Set<string>();
@@ -63,6 +76,33 @@ describe('the choices of a form', () => {
     fc.assert(property, { numRuns: 500 });
     // The cases are varied enough to show every kind of reason.
     expect(codes.size).toBe(15);
+  });
+
+  it('have the errors of judgeShoot for a draft too, whatever else it changes', () => {
+    let allowedChoices = 0;
+    const property = fc.property(
+      storedCases,
+      storedCases,
+      fc.constantFrom(...drafts),
+      fc.boolean(),
+      (one, other, drafted, InPlaceNodeUpdates) => {
+        const given = { ...one, options: { ...one.options, featureGates: { InPlaceNodeUpdates } } };
+        const { old = one.shoot, shoot = one.shoot } = drafted(one.shoot, other.shoot);
+        const withoutStatus = withValueAt(shoot, ['status'], undefined);
+        const fields = fieldsOf(versionChoices({ old, shoot: withoutStatus, pool: 'a', cloudProfile: given.cloudProfile }, given.options));
+        expect(fields.length).toBeGreaterThan(15);
+        for (const [{ version, current, reasons, path }, , edit] of fields) {
+          const ours = reasons.map(({ code: _code, ...error }) => error);
+          const { errors } = verdict(given, old, current ? shoot : edit(shoot, version));
+          if (JSON.stringify(ours) !== JSON.stringify(errors)) expect([version, ours]).toEqual([version, errors]);
+          const shoots = [old, ...path.map((step) => edit(shoot, step))];
+          expect(path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors)).toEqual([]);
+          allowedChoices += Number(errors.length === 0);
+        }
+      },
+    );
+    fc.assert(property, { numRuns: 400, seed: 1 });
+    expect(allowedChoices).toBeGreaterThan(500);
   });
 
   it('show your own rules the same update as judgeShoot does', () => {
@@ -116,22 +156,17 @@ describe('the choices of a form', () => {
   });
 });
 
-/** A new rule belongs in src/form/choice-rules.ts unless one of these reasons holds for it. */
-const leftOut = {
-  'a Shoot with a field of the wrong type gets no choices': 'SHAPE-01',
-  'it compares or looks up only fields that stay the same':
-    'V-SHOOT-03 V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-33 V-SHOOT-39 V-SHOOT-57 V-SHOOT-59 V-SHOOT-61 STRICT-01 V-ADM-02 V-ADM-09 V-ADM-13 V-ADM-14 V-ADM-18 V-PROV-01 V-PROV-02 V-PROV-03 V-PROV-04',
-  'every choice is a complete entry of the CloudProfile': 'V-ADM-01 V-ADM-06 V-SHOOT-14 V-SHOOT-35',
-  'it reads no version, and what it finds in a stored spec is accepted':
-    'V-SHOOT-01 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25 V-SHOOT-26 V-SHOOT-36 V-SHOOT-37 V-SHOOT-38 V-SHOOT-40 V-SHOOT-41 V-SHOOT-42 V-SHOOT-43 V-SHOOT-44 V-SHOOT-45 V-SHOOT-46 V-SHOOT-47 V-SHOOT-48 V-SHOOT-52 V-SHOOT-56 V-SHOOT-58 V-SHOOT-60 V-SHOOT-62',
-};
+/** A new rule belongs in `dependentRules`, unless no version of the new Shoot changes what it finds. */
+const independent = `
+  SHAPE-01 V-ADM-09 V-ADM-11 V-ADM-13 V-ADM-14 V-ADM-15 V-ADM-17 V-PROV-01 V-PROV-02 V-PROV-03 V-PROV-04 V-SHOOT-01 V-SHOOT-03
+  V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25
+  V-SHOOT-26 V-SHOOT-27 V-SHOOT-28 V-SHOOT-29 V-SHOOT-30 V-SHOOT-31 V-SHOOT-33 V-SHOOT-36 V-SHOOT-37 V-SHOOT-38 V-SHOOT-39
+  V-SHOOT-40 V-SHOOT-41 V-SHOOT-42 V-SHOOT-43 V-SHOOT-44 V-SHOOT-45 V-SHOOT-46 V-SHOOT-47 V-SHOOT-48 V-SHOOT-52 V-SHOOT-55
+  V-SHOOT-56 V-SHOOT-57 V-SHOOT-58 V-SHOOT-59 V-SHOOT-60 V-SHOOT-61 V-SHOOT-62`;
 
 describe('the rules of the choices', () => {
-  const ids = (blocks: readonly (readonly { readonly id: string }[])[]) => blocks.flat().map(({ id }) => id);
-  const excused = Object.values(leftOut).flatMap((list) => list.split(' '));
-
-  it('are those of the verdict, in its order, unless there is a reason', () => {
-    const ours = [...updateRulesOfChoices, ...admissionRulesOfChoices].flat().map(([{ id }]) => id);
-    expect(ids([...shootUpdateRules, providerRules, ...admissionRules]).filter((id) => !excused.includes(id))).toEqual(ours);
+  it('run for each choice, unless they are known not to depend on it', () => {
+    const ids = new Set([...shootUpdateRules, providerRules, ...admissionRules].flat().map(({ id }) => id));
+    expect(new Set([...Object.values(dependentRules).flat(), ...independent.trim().split(/\s+/)])).toEqual(ids);
   });
 });

@@ -1,12 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { readImageCatalog } from '../../src/model/cloud-profile.js';
-import { stageOf, type Expirable } from '../../src/model/versions.js';
+import { settingsOf } from '../../src/model/input.js';
+import { barePool } from '../../src/planning/path-pools.js';
 import {
   imageBroken,
-  isExpiredImage,
-  isExpiredKubernetes,
+  imageStage,
+  isSameImage,
   kubernetesBroken,
+  kubernetesStage,
   togetherBroken,
   type PathContext,
 } from '../../src/planning/path-rules.js';
@@ -55,8 +57,16 @@ const rule = 1_000;
 
 /** For every stop, what the step there from every stop costs. */
 const costsOf = (kubernetes: readonly string[], images: readonly PoolVersions['image'][], context: PathContext) => {
-  const ofKubernetes = kubernetes.map((to) => kubernetes.map((from) => kubernetesBroken(from, to, context).length * rule));
-  const ofImages = images.map((to) => images.map((from) => imageBroken(from, to, context).length * rule));
+  const { target, catalog } = context;
+  const { judge } = barePool(target, catalog, settingsOf({ now }));
+  const ofStep = (from: object, to: object, more: readonly unknown[]) =>
+    (judge({ ...target, ...from }, { ...target, ...to }).length + more.length) * rule;
+  const ofKubernetes = kubernetes.map((to) =>
+    kubernetes.map((from) => (from === to ? 0 : ofStep({ kubernetes: from }, { kubernetes: to }, kubernetesBroken(to, context)))),
+  );
+  const ofImages = images.map((to) =>
+    images.map((from) => (isSameImage(from, to) ? 0 : ofStep({ image: from }, { image: to }, imageBroken(to, context)))),
+  );
   return kubernetes.flatMap((version, k) =>
     images.map((image, i) => {
       const to = { kubernetes: version, image };
@@ -65,8 +75,8 @@ const costsOf = (kubernetes: readonly string[], images: readonly PoolVersions['i
         ofImages[i]!.map((more, fromI) => {
           const from = { kubernetes: kubernetes[fromK]!, image: images[fromI]! };
           const expired = [
-            from.kubernetes !== to.kubernetes && isExpiredKubernetes(to.kubernetes, context),
-            (from.image.name !== image.name || from.image.version !== image.version) && isExpiredImage(image, context),
+            from.kubernetes !== to.kubernetes && kubernetesStage(to.kubernetes, context) === 'expired',
+            (from.image.name !== image.name || from.image.version !== image.version) && imageStage(image, context) === 'expired',
           ];
           return rules + more + together + expired.filter(Boolean).length;
         }),
@@ -109,7 +119,7 @@ describe('planUpdatePath against every chain of what is offered, in every direct
         const context = {
           target,
           catalog: readImageCatalog(given, { vocabulary: 'shipped' }),
-          stageOf: (version: Expirable) => stageOf(version, Date.parse(now)),
+          now: Date.parse(now),
           apiServers: [],
         };
         const minors = [current.kubernetes, ...kubernetes.map(({ version }) => version), target.kubernetes];

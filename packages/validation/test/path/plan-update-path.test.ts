@@ -176,7 +176,8 @@ describe('the request', () => {
     [{ from: current, to: target, cloudProfile: profile }, 'current is required'],
     [{ current, cloudProfile: profile }, 'target is required'],
     [{ current, target, cloudprofile: profile }, 'cloudProfile is required'],
-    [{ current, target: { kubernetes: '1.31.5' }, cloudProfile: profile }, 'target.image.name (a string) is required'],
+    [{ current, target: { kubernetes: '1.31.5', imgae: {} }, cloudProfile: profile }, 'target.image.name (a string) is required'],
+    [{ current, target: {}, cloudProfile: profile }, 'target.kubernetes or target.image is required'],
     [{ current, target, cloudProfile: profile, now: 'today' }, 'is not a time'],
   ])('is a TypeError when it is incomplete (%#)', (request, message) => {
     expect(() => planUpdatePath(request as never)).toThrow(TypeError);

@@ -4,6 +4,7 @@ import { memberAt, textOf } from '../../model/input.js';
 import { byName } from '../../model/machine-types.js';
 import type { Pool } from '../../model/shoot.js';
 import { invalid, notSupported, type FieldPath, type Finding, type Rule } from '../../rule.js';
+import { collect } from '../field-checks.js';
 
 const refusedType = (path: FieldPath, type: string, pool: Pool, refusal: TypeRefusal): Finding =>
   (refusal.problem === 'unknown' ? notSupported : invalid)(path, type, { ...refusal, pool: pool.name, type });
@@ -30,7 +31,7 @@ export const machineTypeOffered: Rule<ProfileAdmission> = {
     'V-ADM-09/architecture': 'machine type {type} is {architecture}; set machine.architecture to that, or choose another type',
   },
   check: ({ pools }) =>
-    pools.flatMap(({ pool, typeRefusal: refusal }) =>
+    collect(pools, ({ pool, typeRefusal: refusal }) =>
       refusal ? [refusedType(pool.path.child('machine', 'type'), pool.machineType, pool, refusal)] : [],
     ),
 };
@@ -89,7 +90,7 @@ export const volumeOffered: Rule<ProfileAdmission> = {
   check: (admission) => {
     const types = volumeTypesIn(admission);
     if (!types && !admission.machineTypes.areListed) return [];
-    return admission.pools.flatMap((admitted) => {
+    return collect(admission.pools, (admitted) => {
       const { pool, before } = admitted;
       const type = volumeTypeOf(pool);
       if (type === undefined) return [];
@@ -114,7 +115,7 @@ export const reservedBelowCapacity: Rule<ProfileAdmission> = {
   },
   check: ({ pools }) => {
     let lastWithSettings: Pool | undefined;
-    return pools.flatMap(({ pool, machineType }) => {
+    return collect(pools, ({ pool, machineType }) => {
       const section = memberAt(pool.worker, 'kubernetes');
       if (section === undefined) return [];
       if (memberAt(section, 'kubelet') !== undefined) lastWithSettings = pool;

@@ -15,6 +15,7 @@ import { semanticallyEqual } from '../../model/semantic-equality.js';
 import type { Pool } from '../../model/shoot.js';
 import { whyInactive } from '../../model/versions.js';
 import { fieldPath, invalid, notSupported, type FieldPath, type Finding, type Params, type Rule } from '../../rule.js';
+import { collect } from '../field-checks.js';
 import { sameProvider } from './placement.js';
 
 const invalidImage = (pool: Pool, params: Params = {}): Finding =>
@@ -86,7 +87,7 @@ export const imageAvailable: Rule<ShootAdmission> = {
       'version {version} is not available yet; choose another, or wait for the startTime of its lifecycle in the CloudProfile',
   },
   check: ({ choices, settings }) =>
-    choices.flatMap((choice) => {
+    collect(choices, (choice) => {
       const problem = unavailability(choice, settings.now);
       return problem && !lacksSupport(choice)
         ? [invalidImage(choice.pool, { problem, architecture: choice.pool.architecture ?? 'amd64' })]
@@ -147,10 +148,10 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
   check: (admission) => {
     const { now } = admission.settings;
     const changed = changedVersions(admission);
-    const offers = changed.length === 0 ? [] : kubernetesOffersIn(admission.cloudProfile);
+    const offers = changed.length === 0 ? [] : (admission.kubernetes ?? kubernetesOffersIn(admission.cloudProfile));
     if (offers.length === 0) return [];
     let offered: readonly string[] | undefined;
-    return changed.flatMap(({ path, version, isNew }) => {
+    return collect(changed, ({ path, version, isNew }) => {
       const offer = offers.find((each) => each.version === version);
       const problem = offer ? isNew && whyInactive(offer, now) : 'unknown';
       if (!problem) return [];
@@ -180,9 +181,10 @@ export const imageRunsKubelet: Rule<ProfileAdmission> = {
 
 function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readonly Finding[] {
   if (refused || !offer || pool.cri === undefined) return [];
-  const [cri, path] = [memberAt(pool.worker, 'cri'), pool.path.child('cri')];
+  const cri = memberAt(pool.worker, 'cri');
   const offered = runtimesOf(offer, pool.cri);
   if (offered && memberAt(cri, 'containerRuntimes') === undefined) return [];
+  const path = pool.path.child('cri');
   const missing = (at: FieldPath, runtime: string): Finding => invalid(at, runtime, { ...imageParams(pool), runtime });
   const findings = offered
     ? runtimeTypesOf(cri).flatMap((type, index) =>
@@ -204,5 +206,5 @@ export const imageHasRuntimes: Rule<ProfileAdmission> = {
     'V-ADM-08':
       'version {version} of image {image} does not have the runtime {runtime}; choose a version that does, or remove the runtime from the pool',
   },
-  check: ({ pools }) => pools.flatMap(missingRuntimes),
+  check: ({ pools }) => collect(pools, missingRuntimes),
 };

@@ -35,7 +35,8 @@ function refusedZones(pool: Pool, region: string, { regions, zones }: ProfileAdm
 }
 
 function keepsZones({ pool, before }: AdmittedPool): boolean {
-  const [current, earlier] = [zonesOf(pool), zonesOf(before)];
+  const current = zonesOf(pool);
+  const earlier = zonesOf(before);
   return current.length === earlier.length && current.every((zone, index) => zone === earlier[index]);
 }
 

@@ -1,4 +1,4 @@
-import { withValueAt } from '../defaulting/edits.js';
+import { withValueAt } from './edits.js';
 import { memberAt, membersOf } from '../model/input.js';
 import { indexByName, type Pool, type ShootView } from '../model/shoot.js';
 
