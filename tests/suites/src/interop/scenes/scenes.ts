@@ -2,6 +2,7 @@ import type { Check } from '../../checks/check.js';
 import type { GardenerProgram } from '@gardener-inplace-tests/oracle/gardener-programs';
 import { liveUnderAuthorizer } from '../agents/authorizer.js';
 import { compareOnGardenletSecrets, compareOnSequence } from '../agents/compare-agents.js';
+import { orderWithSameValues } from '../agents/same-values.js';
 import { conductWithChecks, threeManualNodes } from '../conductor/checks.js';
 import { conductRollout, twelveManualNodes } from '../conductor/conductor.js';
 import { conductDrains, twoManualNodes } from '../conductor/drain.js';
@@ -137,6 +138,12 @@ const singleNodes: readonly Scene[] = [
     title: "both agents apply gardenlet's own Secrets, and their nodes are compared",
     isDefault: false,
     run: compareOnGardenletSecrets,
+  },
+  {
+    name: 'same-values',
+    title: "gardener-node-agent reports no result when a pool's hash changes and the node's values do not",
+    isDefault: false,
+    run: orderWithSameValues,
   },
   {
     name: 'authorizer',

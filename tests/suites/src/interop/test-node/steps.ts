@@ -40,7 +40,7 @@ async function setCondition({ cluster }: TestNode, reason: string): Promise<void
 }
 
 /** Marks the node as machine-controller-manager does after a drain. One pod remains, as those of DaemonSets do. */
-async function orderUpdate(node: TestNode): Promise<void> {
+export async function orderUpdate(node: TestNode): Promise<void> {
   const { client } = node.cluster;
   await client.create(resources.pods, {
     metadata: { generateName: 'daemon-', namespace: 'kube-system' },
@@ -51,7 +51,7 @@ async function orderUpdate(node: TestNode): Promise<void> {
   await setCondition(node, 'ReadyForUpdate');
 }
 
-async function release(node: TestNode): Promise<void> {
+export async function release(node: TestNode): Promise<void> {
   await setCondition(node, 'UpdateSuccessful');
   const labels = { [marks.candidate]: null, [marks.selected]: null, [marks.updateResult]: null };
   await node.cluster.client.patch(
