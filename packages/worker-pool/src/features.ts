@@ -59,9 +59,8 @@ function kubeletOf(shoot: Shoot | undefined, poolName: string): Kubelet | undefi
 }
 
 /** No pod needs a feature that the new version of Kubernetes has dropped. */
-function lostBetween(before: Kubelet, after: Kubelet, { triggers }: PoolImpact): readonly LostFeature[] {
-  // These two replace machines without a new node config, so the old machines get the change meanwhile.
-  const isUndrained = triggers.every(({ item }) => item === 'rollout' || item === 'providerData');
+function lostBetween(before: Kubelet, after: Kubelet, { triggers, atOnce }: PoolImpact): readonly LostFeature[] {
+  const isUndrained = triggers.length === 0 || atOnce.length > 0;
   return after.known
     .filter(({ name }) => before.declared.includes(name) && !after.declared.includes(name))
     .map((feature) => {

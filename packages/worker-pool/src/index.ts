@@ -22,6 +22,7 @@ export { inPlaceHash, inPlaceHashItems, type InPlaceHashInput } from './hash/in-
 export { operatingSystemConfigKey, rollingHashItems, type OperatingSystemConfigKeyInput } from './hash/operating-system-config-key.js';
 export { lastInitiationTime } from './hash/rotation-time.js';
 export { workerPoolHash, type WorkerPoolHashInput } from './hash/worker-pool-hash.js';
+export type { ImpactNote } from './impact/note.js';
 export type { PoolEffect, PoolFate, ProviderData } from './impact/pool-effect.js';
 export { reviewShoot, type ReviewShootOptions, type ShootReview } from './impact/review-shoot.js';
 export { shootImpact, type PoolImpact, type ShootImpact, type ShootImpactOptions } from './impact/shoot-impact.js';

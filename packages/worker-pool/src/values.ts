@@ -1,4 +1,4 @@
-import type { Result } from '@gardener-inplace/api';
+import { isRecord, type Result } from '@gardener-inplace/api';
 import { sameContent as sameJson } from '@gardener-inplace/api/helpers';
 import { fail, ok } from './result.js';
 
@@ -21,6 +21,10 @@ export const listOf = <Item>(list: readonly Item[] | null | undefined): readonly
  */
 export const entryOf = <Value>(map: Readonly<Record<string, Value>> | null | undefined, name: unknown): Value | undefined =>
   typeof map === 'object' && map !== null && typeof name === 'string' && Object.hasOwn(map, name) ? (map[name] ?? undefined) : undefined;
+
+/** What an unchecked object holds at a path. @internal */
+export const valueAt = (object: unknown, ...path: readonly string[]): unknown =>
+  path.reduce((value, name) => (isRecord(value) ? entryOf(value, name) : undefined), object);
 
 type Given<Members> = { readonly [Key in keyof Members]?: Exclude<Members[Key], undefined> };
 

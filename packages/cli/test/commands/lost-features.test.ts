@@ -59,9 +59,9 @@ describe('impact names the declared features that a pool loses, and whether runn
     ['a gate that is on by default is turned off', {}, { gates: off }, { [restart]: true }],
     ['the pool turns it off', { ofPool: {} }, { ofPool: off }, { [restart]: true }],
     ['a gate that is off by default is removed', alpha, { ...alpha, gates: { NodeDeclaredFeatures: true } }, { [restart]: true }],
-    // These two also change the reserved resources, which Gardener fills in only for the Shoot. So the nodes are drained.
-    ["new settings of the pool replace the Shoot's", { gates: { [hostNetwork]: true } }, { ofPool: {} }, { [hostNetwork]: false }],
-    ['the pool loses its own settings', { gates: off, ofPool: {} }, { gates: off }, { [restart]: false }],
+    // These two also change the pool's hash, but not the reserved resources on the nodes. So the agent does not wait for the drain.
+    ["new settings of the pool replace the Shoot's", { gates: { [hostNetwork]: true } }, { ofPool: {} }, { [hostNetwork]: true }],
+    ['the pool loses its own settings', { gates: off, ofPool: {} }, { gates: off }, { [restart]: true }],
     ['with a patch, which drains nothing', {}, { version: '1.36.3', gates: off }, { [restart]: true }],
     ['with an update in place', {}, { image: '1.1.0', gates: off }, { [restart]: false }],
     ['with a new minor', alpha, { gates: off }, { [restart]: false }],

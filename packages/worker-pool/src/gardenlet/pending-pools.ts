@@ -117,7 +117,8 @@ export function clearPendingAfterWorkerReady(shootInput: Input<Shoot>, vocabular
   return withdrawForceWhenDone(cleared, vocabulary);
 }
 
-const hasWorker = (shoot: Shoot): boolean => {
+/** Whether Gardener manages machines for the Shoot. @internal */
+export const hasWorker = (shoot: Shoot): boolean => {
   const pools = poolsOf(shoot);
   const isManaged = [shoot?.spec?.['credentialsBindingName'], shoot?.spec?.['secretBindingName']].some((binding) => !isAbsent(binding));
   return pools.length > 0 && (isManaged || pools.every(({ controlPlane }) => isAbsent(controlPlane)));

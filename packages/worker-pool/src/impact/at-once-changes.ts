@@ -6,13 +6,23 @@ import type { PlacedPool } from './hash-triggers.js';
 import { pathOfKubelet, pathOfVersion } from './item-path.js';
 import { trigger, type Trigger } from './trigger.js';
 
-const hashed = ['kubeReserved', 'evictionHard', 'cpuManagerPolicy'];
+/** @internal */
+export const hashedSettings = ['kubeReserved', 'evictionHard', 'cpuManagerPolicy'];
+
+/** The API server fills these in for the Shoot only, and gardenlet for a pool with its own settings. Gardener: `setConfigDefaults`. */
+const defaults = {
+  imageMinimumGCAge: '2m0s',
+  imageMaximumGCAge: '0s',
+  imageGCHighThresholdPercent: 50,
+  imageGCLowThresholdPercent: 40,
+  serializeImagePulls: true,
+};
 
 /** Changes that reach running nodes without emptying them: a patch of the kubelet and its other settings. @internal */
 export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly Trigger[] {
   const versions = [before, after].map(({ shoot, pool }) => effectiveKubernetesVersion(shoot, pool));
   const [old, current] = [settingsOf(before), settingsOf(after)];
-  const settings = [...new Set([...Object.keys(old), ...Object.keys(current)])].filter((name) => !hashed.includes(name));
+  const settings = [...new Set([...Object.keys(old), ...Object.keys(current)])].filter((name) => !hashedSettings.includes(name));
   return [
     ...(versions[0] === versions[1] ? [] : [trigger('kubernetesPatch', pathOfVersion(after.pool, after.path), versions[0], versions[1])]),
     ...settings
@@ -23,6 +33,6 @@ export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly T
   ];
 }
 
-const settingsOf = ({ shoot, pool }: PlacedPool): Readonly<Record<string, unknown>> => ({ ...effectiveKubelet(shoot, pool) });
+const settingsOf = ({ shoot, pool }: PlacedPool): Readonly<Record<string, unknown>> => ({ ...defaults, ...effectiveKubelet(shoot, pool) });
 
 const textOf = (value: unknown): string | undefined => (isAbsent(value) ? undefined : stableJson(value));

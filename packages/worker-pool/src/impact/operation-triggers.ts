@@ -1,11 +1,10 @@
 import { isInPlace, operations, type CredentialRotation, type Shoot, type ShootWorker } from '@gardener-inplace/api';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
-import { operationOf, operationsIn } from '../operations.js';
-import { entryOf, listOf } from '../values.js';
+import { operationsIn } from '../operations.js';
+import { entryOf, listOf, valueAt } from '../values.js';
+import { type ImpactNote, note, notKnown } from './note.js';
 import { trigger, type Trigger } from './trigger.js';
-
-const path = `metadata.annotations[${operations.annotation}]`;
 
 type Credential = 'certificateAuthorities' | 'serviceAccountKey';
 
@@ -15,30 +14,64 @@ const startedRotations: Readonly<Record<string, readonly Credential[]>> = {
   'rotate-serviceaccount-key-start': ['serviceAccountKey'],
 };
 
+/** A rotation that is started without rolling out workers parks every pool, and so does nothing to nodes until a pool is released. */
+const knownOperations = [
+  /^rotate-(credentials|ca|serviceaccount-key)-(start|start-without-workers-rollout|complete)$/,
+  /^rotate-(etcd-encryption-key(-start|-complete)?|observability-credentials|ssh-keypair)$/,
+  /^(rotate-)?rollout-workers$/,
+];
+
+/** What one operation does to one pool. @internal */
+export interface OperationEffect {
+  readonly triggers: readonly Trigger[];
+  readonly note: ImpactNote;
+  /** Whether it starts after a changed spec has been rolled out. */
+  readonly isLater: boolean;
+}
+
 /**
- * What the operations that a write newly asks for will do to a pool. A rotation that is started without rolling out
- * workers parks every pool and so does nothing to nodes until a pool is released.
+ * What the operations that a write newly asks for, in either annotation, will do to a pool.
  *
+ * @param sent the Shoot before the server has removed operations such as `reconcile`
  * @internal
  */
-export function triggersOfOperations(old: Shoot, shoot: Shoot): (pool: ShootWorker) => readonly Trigger[] {
-  const asked = new Set(operationsIn(operationOf(old)));
-  const added = operationsIn(operationOf(shoot))
-    .filter((operation) => !asked.has(operation))
-    .map((operation) => {
-      const [verb = '', list = ''] = operation.split('=');
-      return { operation, verb, list, names: new Set(list.split(',')) };
-    });
+export function effectsOfOperations(old: Shoot, shoot: Shoot, sent: unknown): (pool: ShootWorker) => readonly OperationEffect[] {
+  const added = [operations.annotation, operations.maintenanceAnnotation].flatMap((key) => {
+    const asked = new Set(operationsIn(old?.metadata?.annotations?.[key]));
+    const annotation = valueAt(sent, 'metadata', 'annotations', key);
+    return operationsIn(typeof annotation === 'string' ? annotation : undefined)
+      .filter((operation) => !asked.has(operation))
+      .map((operation) => effectOf(operation, key, shoot));
+  });
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
-  return (pool) =>
-    added.flatMap(({ operation, verb, list, names }) => {
-      const isNamed = names.has(pool.name);
-      if (verb === 'rotate-rollout-workers' && isNamed)
-        return parkedIn(credentialsOf(pool.name), pool).map((credential) => trigger(credential, path, undefined, operation));
-      if (verb === 'rollout-workers' && (isNamed || list === '*') && !isInPlace(pool.updateStrategy))
-        return [trigger('rollout', path, undefined, operation)];
-      return (entryOf(startedRotations, operation) ?? []).map((credential) => trigger(credential, path, undefined, operation));
-    });
+  return (pool) => added.map((effect) => effect(pool, credentialsOf(pool.name)));
+}
+
+function effectOf(operation: string, key: string, shoot: Shoot) {
+  const path = `metadata.annotations[${key}]`;
+  const [verb = '', list = ''] = operation.split('=');
+  const names = new Set(list.split(','));
+  const isInWindow = key === operations.maintenanceAnnotation;
+  const isLater = isInWindow && shoot?.spec?.maintenance?.confineSpecUpdateRollout !== true;
+  const title = isInWindow ? `${operation} in the next maintenance window` : operation;
+
+  function itemsOf(pool: ShootWorker, credentials: Credentials | undefined): readonly Trigger['item'][] {
+    const isNamed = names.has(pool.name) || (verb === 'rollout-workers' && list === '*');
+    if (verb === 'rotate-rollout-workers' && isNamed) return parkedIn(credentials, pool);
+    if (verb === 'rollout-workers' && isNamed) return isInPlace(pool.updateStrategy) ? [] : ['rollout'];
+    return entryOf(startedRotations, operation) ?? [];
+  }
+
+  function noteOf(isTrigger: boolean): ImpactNote {
+    if (operation === 'force-in-place-update' && !isInWindow) return note('other', path, `${title}: allows changes during an update`);
+    if (!knownOperations.some((pattern) => pattern.test(verb))) return note('unknown', path, `${title}: ${notKnown}`);
+    return note('other', path, `${title}: starts ${isTrigger ? 'an' : 'no'} update`);
+  }
+
+  return (pool: ShootWorker, credentials: Credentials | undefined): OperationEffect => {
+    const triggers = itemsOf(pool, credentials).map((item) => trigger(item, path, undefined, operation));
+    return { triggers, note: noteOf(triggers.length > 0), isLater };
+  };
 }
 
 /** Only a rotation that waits for pools releases them. */

@@ -1,8 +1,13 @@
 import { isInPlace, isManualInPlace, type Shoot, type ShootWorker, type ValueError } from '@gardener-inplace/api';
 import { semanticallyEqual } from '@gardener-inplace/validation';
+import { all } from '../result.js';
 import { atOnceChanges } from './at-once-changes.js';
+import { fieldNotes } from './changed-fields.js';
 import { hashTriggers, unreachedChanges, type PlacedPool } from './hash-triggers.js';
-import { shrinkingChanges } from './shrinking.js';
+import { type ImpactNote, note, notKnown } from './note.js';
+import type { OperationEffect } from './operation-triggers.js';
+import { sameValueNotes } from './same-values.js';
+import { isHibernated, shrinkingChanges, surgeNotes } from './shrinking.js';
 import { trigger, type Trigger } from './trigger.js';
 
 /** What happens to a pool. `undecided` if a version, time or quantity can't be parsed for its hash. */
@@ -13,14 +18,16 @@ export interface PoolEffect {
   readonly fate: PoolFate;
   /** Why the nodes are replaced or updated. */
   readonly triggers: readonly Trigger[];
-  /** Changes that are applied to existing nodes without a drain. */
+  /** Changes of the kubelet that are applied to existing nodes without a drain. */
   readonly atOnce: readonly Trigger[];
   /** Changes that only new machines get, because updating in place doesn't change what a machine was made with. */
   readonly unreached: readonly Trigger[];
   /** Paths of changed fields whose effect depends on the provider extension, which may replace the machines. Absent if there are none. */
   readonly providerDecides?: readonly string[];
-  /** Paths of changes that delete machines which no longer fit: a lower maximum, other zones, hibernation. Absent if there are none. */
+  /** Paths of fields that delete machines: a lower maximum, other zones, hibernation, `maxSurge` in place. Absent if there are none. */
   readonly shrinks?: readonly string[];
+  /** Warnings, every new operation, and every changed field that no list above names. Absent if there are none. */
+  readonly notes?: readonly ImpactNote[];
   /** Whether machines will be drained for the update; of an `inPlaceManual` pool, once a person selects them. */
   readonly drains: boolean;
   /** Only with `undecided`. */
@@ -38,32 +45,66 @@ export const addedPool: PoolEffect = { ...quiet, fate: 'added' };
 /** @internal */
 export const removedPool = (pool: ShootWorker): PoolEffect => ({ ...quiet, fate: 'removed', drains: hasMachines(pool) });
 
+/** What is the same for all pools of a change. */
+interface ShootContext {
+  readonly providerData: ProviderData | undefined;
+  readonly cloudProfile: unknown;
+  /** See `sharedChanges`. */
+  readonly shared: readonly string[];
+  /** Whether machine-controller-manager runs the machines. */
+  readonly isManaged: boolean;
+}
+
+const pathsOf = (changes: readonly { readonly path: string }[]): readonly string[] => changes.map(({ path }) => path);
+
 /** What becomes of a pool that was there before. @internal */
 export function changedPool(
   before: PlacedPool,
   after: PlacedPool,
-  providerData: ProviderData | undefined,
-  operationTriggers: readonly Trigger[],
+  operations: readonly OperationEffect[],
+  { providerData, cloudProfile, shared, isManaged }: ShootContext,
 ): PoolEffect {
-  const hashed = hashTriggers(before, after);
-  const unreached = unreachedChanges(before, after);
-  if (!hashed.ok) return { ...quiet, fate: 'undecided', error: hashed.error };
-  if (!unreached.ok) return { ...quiet, fate: 'undecided', error: unreached.error };
-  const triggers = [
-    ...strategyTriggers(before, after),
-    ...hashed.value,
-    ...(providerData ? providerTriggers(before, after, providerData) : []),
-    ...operationTriggers,
-  ];
+  const operationNotes = operations.map((operation) => operation.note);
+  const compared = all([hashTriggers(before, after), unreachedChanges(before, after)]);
+  if (!compared.ok) {
+    const notes = [...fieldNotes(before, after, shared, []).map(({ path }) => note('unknown', path, notKnown)), ...operationNotes];
+    return { ...quiet, fate: 'undecided', error: compared.error, ...(notes.length > 0 && { notes }) };
+  }
+  const [hashed = [], unreached = []] = compared.value;
+  const ofSpec = [...strategyTriggers(before, after), ...hashed, ...(providerData ? providerTriggers(before, after, providerData) : [])];
+  const triggers = [...ofSpec, ...operations.flatMap((operation) => operation.triggers)];
+  const firstTriggers = [...ofSpec, ...operations.flatMap((operation) => (operation.isLater ? [] : operation.triggers))];
+  const drains = triggers.length > 0 && hasMachines(before.pool);
+
+  const keepsMachines = [before, after].every((each) => isInPlace(each.pool.updateStrategy) && !isHibernated(each));
+  const updatesMachines = drains && isManaged && keepsMachines;
+  const sameValues = updatesMachines ? sameValueNotes(before, after, firstTriggers, cloudProfile) : [];
+  const surge = updatesMachines ? surgeNotes(after) : [];
+  // These two replace machines without a new node config, so the old machines get the change meanwhile.
+  const isAtOnce = sameValues.length > 0 || firstTriggers.every(({ item }) => item === 'rollout' || item === 'providerData');
+  const ofKubelet = atOnceChanges(before, after);
   const providerDecides = providerData && !isInPlace(after.pool.updateStrategy) ? [] : providerChanges(before, after);
-  const shrinks = shrinkingChanges(before, after);
-  const rest = {
-    unreached: unreached.value,
+  const shrinks = [...shrinkingChanges(before, after), ...pathsOf(surge)];
+
+  const named = pathsOf([...ofSpec, ...unreached]);
+  const withUpdate = isAtOnce ? [] : pathsOf(ofKubelet).filter((path) => !named.includes(path));
+  const notes = [
+    ...sameValues,
+    ...surge,
+    ...withUpdate.map((path) => note('other', path, 'is applied with the update')),
+    ...fieldNotes(before, after, shared, [...named, ...pathsOf(ofKubelet), ...shrinks, ...providerDecides]),
+    ...operationNotes,
+  ];
+  return {
+    fate: triggers.length === 0 ? 'untouched' : fateOf(after.pool),
+    triggers,
+    atOnce: isAtOnce ? ofKubelet : [],
+    unreached,
     ...(shrinks.length > 0 && { shrinks }),
     ...(providerDecides.length > 0 && { providerDecides }),
+    ...(notes.length > 0 && { notes }),
+    drains,
   };
-  if (triggers.length === 0) return { fate: 'untouched', triggers, atOnce: atOnceChanges(before, after), ...rest, drains: false };
-  return { fate: fateOf(after.pool), triggers, atOnce: [], ...rest, drains: hasMachines(before.pool) };
 }
 
 /** Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see `ComputeAdditionalHashDataV2`. */

@@ -39,6 +39,6 @@ export interface ShootReview extends ShootJudgement {
 export function reviewShoot(request: ShootRequest, options: ReviewShootOptions<ShootRule>): ShootReview {
   const judgement = judgeShoot(request, options);
   const { errors, shoot, old } = judgement;
-  const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, options.providerData);
+  const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, request, options.providerData);
   return { ...judgement, impact };
 }

@@ -1,10 +1,12 @@
 import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { validateShootUpdate, type FieldError, type ValidationOptions } from '@gardener-inplace/validation';
+import { validateShootUpdate, type FieldError, type ShootRequest, type ValidationOptions } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
+import { hasWorker } from '../gardenlet/pending-pools.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
+import { sharedChanges } from './changed-fields.js';
 import type { PlacedPool } from './hash-triggers.js';
-import { triggersOfOperations } from './operation-triggers.js';
+import { effectsOfOperations } from './operation-triggers.js';
 import { addedPool, changedPool, removedPool, type PoolEffect, type ProviderData } from './pool-effect.js';
 
 /** What a Shoot change does to one pool, and the errors that block it. */
@@ -53,18 +55,26 @@ export function shootImpact(
   const { providerData, ...rules } = options ?? {};
   const shoot: Shoot = isAbsent(changed?.status) && !isAbsent(old?.status) ? { ...changed, status: old.status } : changed;
   const errors = validateShootUpdate(old, shoot, isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile });
-  return impactOf(old, shoot, errors, providerData);
+  return impactOf(old, shoot, errors, { shoot, cloudProfile }, providerData);
 }
 
 /** What becomes of each pool, given the verdict. Without `old`, every pool is added. @internal */
-export function impactOf(old: Shoot | undefined, shoot: Shoot, errors: readonly FieldError[], providerData?: ProviderData): ShootImpact {
+export function impactOf(
+  old: Shoot | undefined,
+  shoot: Shoot,
+  errors: readonly FieldError[],
+  request: ShootRequest,
+  providerData?: ProviderData,
+): ShootImpact {
   const before = old === undefined ? [] : placed(old);
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
-  const operationTriggers = triggersOfOperations(old ?? shoot, shoot);
+  const operationsOf = effectsOfOperations(old ?? shoot, shoot, toPlain(request.shoot));
+  const cloudProfile = toPlain(request.cloudProfile);
+  const context = { providerData, cloudProfile, shared: sharedChanges(old ?? shoot, shoot), isManaged: hasWorker(shoot) };
   const pools = placed(shoot).map((after): PoolImpact => {
     const was = beforeByName.get(after.pool.name);
-    const effect = was ? changedPool(was, after, providerData, operationTriggers(after.pool)) : addedPool;
+    const effect = was ? changedPool(was, after, operationsOf(after.pool), context) : addedPool;
     const blockedBy = errorsByPool.get(after.path) ?? [];
     return { pool: after.pool.name, path: after.path, ...withoutRefused(effect, blockedBy), blockedBy };
   });

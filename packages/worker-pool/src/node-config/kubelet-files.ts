@@ -8,9 +8,9 @@ export const kubeletConfigPath = '/var/lib/kubelet/config/kubelet';
 const kubeletPath = '/opt/bin/kubelet';
 
 /**
- * Renders effective settings as a kubelet configuration (`kubelet.config.k8s.io/v1beta1`) with a stable key order. Defaults are not
- * written. Otherwise, setting a value to its default would change the pool's hash but not the file, and nodes would be drained for an
- * update that never comes.
+ * Renders effective settings as a kubelet configuration (`kubelet.config.k8s.io/v1beta1`) with a stable key order. Unlike gardenlet,
+ * it writes no defaults. Otherwise, writing out a default would change the pool's hash but not the file, and nodes would be drained
+ * for an update that never comes. So the result does not predict a node under gardenlet: `reviewShoot` notes that case as `neverFinishes`.
  *
  * ```ts
  * renderKubeletConfig({ cpuManagerPolicy: 'static' });

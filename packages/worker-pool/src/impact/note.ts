@@ -1,0 +1,15 @@
+/** What a changed field or a new operation does to a pool, beyond what the other members of its effect say. */
+export interface ImpactNote {
+  /** `unknown`: the effect was not checked. `other`: it is known, and needs no warning. The list may grow. */
+  readonly code: 'neverFinishes' | 'deletesMachines' | 'evictsPods' | 'unknown' | 'other';
+  /** Path of the field or annotation in the Shoot. */
+  readonly path: string;
+  /** The effect, in words. For an annotation, it begins with the operation. */
+  readonly detail: string;
+}
+
+/** @internal */
+export const note = (code: ImpactNote['code'], path: string, detail: string): ImpactNote => ({ code, path, detail });
+
+/** @internal */
+export const notKnown = 'effect not known';
