@@ -1,5 +1,5 @@
 import type { UpdateStep } from '@gardener-inplace/validation';
-import type { PoolFate, PoolImpact, Trigger } from '@gardener-inplace/worker-pool';
+import type { ImpactNote, PoolFate, PoolImpact, Trigger } from '@gardener-inplace/worker-pool';
 import { h, type VNode } from 'vue';
 import { badge, hint, list, panel } from './elements.js';
 import { describeError, type PoolPath, type Review } from './review-texts.js';
@@ -31,13 +31,30 @@ const verdict = (review: Review): VNode =>
 const describeTrigger = ({ item, path, before = 'not set', after = 'not set' }: Trigger): string =>
   item === 'machineImage' ? `${path} changes` : `${path}: ${before} → ${after}`;
 
-const poolImpact = ({ pool, fate, drains, triggers, atOnce, unreached, shrinks = [], providerDecides = [], error }: PoolImpact) => [
+function describeNote({ code, path, detail }: ImpactNote): VNode {
+  const text = `${path}: ${detail}`;
+  return code === 'other' || code === 'unknown' ? hint(text) : h('p', [badge('Warning', 'warning'), ` ${text}`]);
+}
+
+const poolImpact = ({
+  pool,
+  fate,
+  drains,
+  triggers,
+  atOnce,
+  unreached,
+  shrinks = [],
+  providerDecides = [],
+  notes = [],
+  error,
+}: PoolImpact) => [
   h('p', [h('strong', pool), ' ', badge(fate), ` ${fates[fate]}`, drains && ' Each node is drained first.']),
   ...triggers.map((each) => hint(describeTrigger(each))),
   ...atOnce.map((each) => hint(`Applied without a drain: ${describeTrigger(each)}`)),
   ...unreached.map((each) => hint(`Applied to new machines only: ${describeTrigger(each)}`)),
-  ...shrinks.map((path) => hint(`May delete machines: ${path}`)),
+  ...shrinks.filter((path) => !notes.some((note) => note.path === path)).map((path) => hint(`May delete machines: ${path}`)),
   ...providerDecides.map((path) => hint(`May replace machines, depending on the provider: ${path}`)),
+  ...notes.map(describeNote),
   error && hint(`${JSON.stringify(error.value)} ${error.detail}`),
 ];
 

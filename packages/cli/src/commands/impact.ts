@@ -1,6 +1,7 @@
 import type { Shoot } from '@gardener-inplace/api';
+import { groupBy } from '@gardener-inplace/api/helpers';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
-import { reviewShoot, type Trigger } from '@gardener-inplace/worker-pool';
+import { type ImpactNote, reviewShoot, type Trigger } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { required } from '../command-line/required.js';
 import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
@@ -65,6 +66,7 @@ function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], remo
   const [quiet, refused] = [titles((impact) => impact !== undefined && isUntouched(impact)), titles((impact) => impact?.allowed !== true)];
   const drained = titles((impact) => impact?.pools.some(({ drains }) => drains) === true);
   const line = (title: string, names: readonly string[]) => (names.length === 0 ? [] : `${title}: ${names.join(', ')}`);
+  const noted = (code: ImpactNote['code']) => titles((impact) => impact?.pools.some((pool) => hasNote(pool, code)) === true);
   const summary = [
     line('No effect on the nodes of', quiet),
     line('No longer in the files', removed),
@@ -77,6 +79,9 @@ function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], remo
       'Declared features are lost in',
       titles((impact) => impact?.pools.some(({ lostFeatures }) => lostFeatures !== undefined) === true),
     ),
+    line('A taint evicts pods in', noted('evictsPods')),
+    line('An update never finishes in', noted('neverFinishes')),
+    line('Some effects are not known in', noted('unknown')),
     `Nodes are drained in ${drained.length} of ${answers.length} Shoots${drained.length === 0 ? '.' : `: ${drained.join(', ')}`}`,
   ];
   const shown = answers.filter(({ title }) => !quiet.includes(title));
@@ -123,7 +128,10 @@ async function fromServer(call: Call, file: FileObject, options: JudgeShootOptio
   const answer = await dryRun(call, name, manifest);
   if (answer.old === undefined)
     writeLine(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
-  const review = reviewShoot(answer, { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 });
+  // The server removes operations such as `reconcile` when it accepts them.
+  const annotations = { ...answer.shoot.metadata?.annotations, ...manifest.metadata?.annotations };
+  const shoot = { ...answer.shoot, metadata: { ...answer.shoot.metadata, annotations } };
+  const review = reviewShoot({ ...answer, shoot }, { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 });
   // The server's verdict counts; only what --strict asks for is added.
   return changeOf(review, [...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
 }
@@ -140,30 +148,63 @@ function blocksOf({ pools, errors }: ShootChange, isWide: boolean): readonly Blo
   const impact = table(['NAME', 'FATE', 'DRAINS', 'ALLOWED', 'BECAUSE'], rows);
   const open = pools.flatMap(({ pool, providerDecides = [] }) => providerDecides.map((path) => `  pool ${pool}: ${path}`));
   const reasons = errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`);
-  const shrinking = pools.flatMap(({ pool, shrinks = [] }) => shrinks.map((path) => `  pool ${pool}: ${path}`));
+  const shrinking = pools.flatMap(({ pool, shrinks = [], notes = [] }) =>
+    shrinks.filter((path) => !notes.some((note) => note.path === path)).map((path) => `  pool ${pool}: ${path}`),
+  );
   // A misspelt field reads as absent, so the table would show effects that the author never meant.
   if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return section('The change is not allowed:', reasons);
   return [
     impact,
+    ...section('Warning:', noteLines(pools, warningsOf)),
     ...lostFeatureBlocks(pools),
     ...section('Machines that no longer fit these settings are deleted, in in-place pools too:', shrinking),
     ...section(
       'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
       open,
     ),
+    ...section('Other changes:', noteLines(pools, otherChangesOf)),
     ...section('The change is not allowed:', reasons),
   ];
 }
 
-function reasonOf(
-  { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures }: PoolChange,
-  show: (trigger: Trigger) => string,
-): string {
+type Line = Pick<ImpactNote, 'path' | 'detail'>;
+
+const hasNote = ({ notes = [] }: PoolChange, code: ImpactNote['code']): boolean => notes.some((note) => note.code === code);
+
+const isWarning = ({ code }: ImpactNote): boolean => code !== 'other' && code !== 'unknown';
+
+const warningsOf = ({ notes = [] }: PoolChange): readonly Line[] => notes.filter(isWarning);
+
+const otherChangesOf = ({ atOnce, unreached, notes = [] }: PoolChange): readonly Line[] => [
+  ...atOnce.map(({ path }) => ({ path, detail: 'the kubelets restart without a drain' })),
+  ...unreached.map(({ path }) => ({ path, detail: 'is applied to new machines only' })),
+  ...notes.filter((note) => !isWarning(note)),
+];
+
+/** What several pools share is printed once. */
+function noteLines(pools: readonly PoolChange[], linesOf: (pool: PoolChange) => readonly Line[]): readonly string[] {
+  const all = pools.flatMap((pool) => linesOf(pool).map(({ path, detail }) => ({ name: pool.pool, text: `${path}: ${detail}` })));
+  return [...groupBy(all, ({ text }) => text)].map(
+    ([text, shared]) => `  ${shared.length === 1 ? 'pool' : 'pools'} ${shared.map(({ name }) => name).join(', ')}: ${text}`,
+  );
+}
+
+function reasonOf(pool: PoolChange, show: (trigger: Trigger) => string): string {
+  const { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures } = pool;
   if (error !== undefined) return `${error.detail} (${error.code})`;
-  const open = [...(shrinks ? ['machines may be deleted'] : []), ...(providerDecides ? ['the provider extension decides'] : [])];
-  const lost = lostFeatures ? ['declared features are lost'] : [];
-  const refused = blockedBy.some(({ rule }) => rule.startsWith('V-PROV-')) ? ['the provider extension refuses'] : [];
-  return [...triggers.map(show), ...atOnce.map((trigger) => `${show(trigger)} at once`), ...lost, ...open, ...refused].join(', ');
+  const reasons = [
+    ...triggers.map(show),
+    ...atOnce.map((trigger) => `${show(trigger)} at once`),
+    hasNote(pool, 'neverFinishes') && 'the update never finishes',
+    hasNote(pool, 'evictsPods') && 'a taint evicts pods',
+    lostFeatures && 'declared features are lost',
+    shrinks && 'machines may be deleted',
+    providerDecides && 'the provider extension decides',
+    blockedBy.some(({ rule }) => rule.startsWith('V-PROV-')) && 'the provider extension refuses',
+    hasNote(pool, 'unknown') && 'effect not known',
+  ].filter(Boolean);
+  if (reasons.length === 0 && otherChangesOf(pool).length > 0) return 'other changes';
+  return [...new Set(reasons)].join(', ');
 }
 
 const brief = ({ item }: Trigger): string => item;

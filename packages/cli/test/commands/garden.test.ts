@@ -55,6 +55,11 @@ describe('impact with a garden', () => {
     expect(body).not.toContain('testing');
   });
 
+  it('names an operation that the server has consumed', async () => {
+    const manifest = { ...stored, metadata: { ...stored.metadata, annotations: { 'gardener.cloud/operation': 'reconcile' } } };
+    expect((await withGarden([stored, stored], 'impact', '-f', [manifest])).stdout).toContain('reconcile: effect not known');
+  });
+
   it('reads again after a conflict', async () => {
     expect(await impact(stored, failure(409, 'Conflict'), stored, stored)).toMatchObject({ code: 0, requests: { length: 4 } });
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { withFixtures } from '../fixtures.js';
 import { lines } from '../run-command.js';
+import { onImage, shoot, withFiles } from '../shoots.js';
 
 const impact = (changed: string, ...words: readonly string[]) =>
   withFixtures(['impact', '--old', 'shoot.yaml', '--new', changed, '--cloudprofile', 'cloudprofile.yaml', ...words]);
@@ -53,5 +54,24 @@ describe('impact', () => {
     expect((await withFixtures(['impact', '--old', 'shoot.yaml'])).stderr).toBe(
       lines('error: --new FILE is missing (USAGE)', '  where: kubectl inplace impact', '  help: see kubectl inplace impact --help'),
     );
+  });
+});
+
+describe('impact on several Shoots clears only the unchanged one', () => {
+  const other = { ...shoot(), metadata: { ...shoot().metadata, name: 'other' } };
+  const kubeReserved = { cpu: '80m', memory: '1Gi', pid: '20k' };
+
+  it.each([
+    [{ labels: { team: 'shop' } }, /other changes\n.*\.labels: is applied/s],
+    [{ taints: [{ key: 'a', effect: 'NoExecute' }] }, /Warning:\n.*\.taints: .*A taint evicts pods in: garden-dev\/shop/s],
+    [{ kubeletDataVolumeName: 'data' }, /kubeletDataVolumeName: effect not known.*not known in: garden-dev\/shop/s],
+    [{ updateStrategy: 'ManualInPlaceUpdate', volume: { size: '70Gi' } }, /volume.size: is applied to new machines only/],
+    [{ ...onImage('11.5.0'), maxSurge: 1 }, /maxSurge: the update replaces up to 1 .*deleted in: garden-dev\/shop/s],
+    [{ kubernetes: { kubelet: { maxPods: 99 } } }, /Warning:\n.*kubeReserved: .*never finishes in: garden-dev\/shop/s],
+    [{ kubernetes: { kubelet: { kubeReserved, maxPods: 99, registryBurst: 9 } } }, / {3}kubeletSetting at once\n.*maxPods.*registryBurst/s],
+  ])('%j', async (pool, text) => {
+    const { stdout } = await withFiles('impact', '--old', [shoot(), other], '--new', [shoot({}, pool), other]);
+    expect(stdout).toMatch(text);
+    expect(stdout).toContain('No effect on the nodes of: garden-dev/other\n');
   });
 });

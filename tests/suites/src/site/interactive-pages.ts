@@ -43,6 +43,10 @@ export async function checkOwnShoot({ page, open, panel }: Reader): Promise<void
   expect(await panel('Verdict')).toContain('Allowed');
   expect(await panel('Update path')).toMatch(/gpu needs one update.*1.36.2/s);
 
+  const tainted = own('shoot.yaml').replace('- name: workers', '$&\n        taints: [{ key: a, effect: NoExecute }]');
+  await paste(page, 'Changed Shoot', tainted);
+  expect(await panel('Impact')).toMatch(/Warning.*taints: a new NoExecute taint/s);
+
   await paste(page, 'Changed Shoot', own('shoot.yaml').replace('name: own', 'name: other'));
   expect(await panel('Verdict')).toMatch(/Refused.*V-ADM-18/s);
 
