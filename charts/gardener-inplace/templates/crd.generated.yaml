@@ -295,10 +295,10 @@ spec:
                     canary:
                       minimum: 0
                       maximum: 100
-                      description: "Number of nodes that are updated before all others, to test the new version. Default: 0, or 1 with `soak`. Has no effect if `orchestrationType` is `Manual`."
+                      description: "Number of nodes that are updated before all others, to test the new version. Default: with a `soak` above zero 1, otherwise 0. Has no effect if `orchestrationType` is `Manual`."
                       type: integer
                     soak:
-                      description: "How long the updated canaries must stay healthy before other nodes are updated. With `canary` alone, it is one minute. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
+                      description: "How long the updated canaries must stay healthy before other nodes are updated. Default: one minute if `canary` is above zero, otherwise no soak. The value is a duration such as 90s, 1h30m or 2d. Has no effect if `orchestrationType` is `Manual`."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -561,7 +561,7 @@ spec:
                       description: Has no effect in an InPlacePool.
                       type: boolean
                     loadBalancerDelay:
-                      description: "How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. `0s` sets no label. Default: `0s`. The value is a duration such as 90s, 1h30m or 2d."
+                      description: "How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. `0s` sets no label. Default: no delay. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -569,7 +569,7 @@ spec:
                         - rule: type(self) == string || self == 0
                           message: needs a unit, as in 600s or 10m
                     drainTimeout:
-                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted. Default: `2h`. The value is a duration such as 90s, 1h30m or 2d."
+                      description: "How long a drain may go on without progress, or after its window has closed, until `onDrainTimeout` applies. If you set it without `onDrainTimeout`, it counts from the start of the drain, and pods that cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. That use is deprecated. Default: not set, and a drain times out after two hours without progress. The value is a duration such as 90s, 1h30m or 2d."
                       maxLength: 5000
                       x-kubernetes-int-or-string: true
                       pattern: ^ *[+]?(0|([\d.]+ ?[a-zµμ]+ ?)+) *$
@@ -581,10 +581,10 @@ spec:
                         - give-back
                         - wait
                         - force
-                      description: "What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Default: `give-back`, but see `drainTimeout`."
+                      description: "What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them. Default: not set, and the node is uncordoned unless a setting such as `drainTimeout` or `drainDespiteImpossibleBudgets` deletes its pods."
                       type: string
                     drainPodSelector:
-                      description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: all."
+                      description: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Default: not set, and all pods are drained."
                       maxLength: 5000
                       type: string
                       pattern: ^.{1,}$

@@ -1,5 +1,6 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
 // To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with `settingOf` or `millisecondsOf`.
+import type { Key } from './key-row.js';
 import {
   byLabel,
   checkList,
@@ -14,35 +15,10 @@ import {
   oneOf,
   orComparator,
   share,
-  type Value,
   windows,
 } from './values.js';
 
-/** What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes` (`nodes`). `by-hand` is a pool of the first or the last whose nodes people select. */
-export type DriverName = 'machines' | 'manual' | 'nodes' | 'by-hand';
-
-/** One row of the table. */
-export interface Key {
-  readonly value: Value;
-  readonly help: string;
-  /** The value that applies if the key is absent. */
-  readonly default?: string | number | boolean;
-  /** The default in words, where it is not one value. */
-  readonly otherwise?: string;
-  /** The drivers that cannot honour the key, each with the reason. All others read it. */
-  readonly ignoredBy?: Readonly<Partial<Record<DriverName, string>>>;
-  /**
-   * The lowest level of agent whose node may start in an InPlacePool that sets the key. Default: 1, which discards a whole policy with a
-   * key that it does not know. So a new key needs 2, which reads only its own keys, or a new level if the agent has to obey it.
-   */
-  readonly agentLevel?: number;
-  /** What to use instead. */
-  readonly deprecated?: string;
-  /** `resolvePolicy` fills in the default. Not for new keys: one more required field in `ResolvedPolicy` would break callers. */
-  readonly isResolved?: true;
-  /** The duration that this key states in milliseconds. It shares that key's default and drivers. */
-  readonly millisecondsOf?: string;
-}
+export type { DriverName, Key } from './key-row.js';
 
 const managerReleases = 'machine-controller-manager releases the nodes that the conductor selects';
 const personChooses = { 'by-hand': 'a person chooses the nodes and their time' };
@@ -85,13 +61,14 @@ export const scheduleKeys = {
   canary: {
     value: count(0, 100),
     help: 'Number of nodes that are updated before all others, to test the new version.',
-    otherwise: '0, or 1 with `soak`',
+    otherwise: 'with a `soak` above zero 1, otherwise 0',
     ignoredBy: personChooses,
   },
   soak: {
     value: duration,
-    help: 'How long the updated canaries must stay healthy before other nodes are updated. With `canary` alone, it is one minute.',
+    help: 'How long the updated canaries must stay healthy before other nodes are updated.',
     default: '0s',
+    otherwise: 'one minute if `canary` is above zero, otherwise no soak',
     ignoredBy: personChooses,
   },
   pauseBetweenWaves: {
@@ -116,6 +93,7 @@ export const scheduleKeys = {
     value: duration,
     help: 'How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. `0s` ignores the annotations. The annotations of the cluster autoscaler and Karpenter count in an InPlacePool and under `roll`, and elsewhere only if this field is set.',
     default: '1h',
+    otherwise: 'not set, and the wait is one hour',
     ignoredBy: personChooses,
   },
   compareWithBaseline: {
@@ -184,12 +162,13 @@ export const policyKeys = {
     value: oneOf('gep', 'shipped'),
     help: 'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`).',
     default: 'shipped',
+    otherwise: 'in an InPlacePool `gep`, elsewhere `shipped`',
     isResolved: true,
     ignoredBy: { manual: 'the conductor writes no ready marks or results' },
   },
   owner: {
     value: matching('[\\s\\S]', 'a non-empty string'),
-    help: 'Name that is recorded with each cordon.',
+    help: 'Name that is recorded with each cordon. Not allowed in an InPlacePool.',
     default: 'gardener-inplace',
     isResolved: true,
     ignoredBy: { manual: 'the conductor cordons under the name of its Lease' },
@@ -241,23 +220,26 @@ export const policyKeys = {
     value: duration,
     help: 'How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no label and does not wait. `0s` sets no label.',
     default: '0s',
+    otherwise: 'no delay',
     agentLevel: 2,
   },
   drainTimeout: {
     value: duration,
-    help: "How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that cannot be evicted are then deleted.",
+    help: "How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. Setting this field without `onDrainTimeout` is deprecated.",
     default: '2h',
+    otherwise: 'not set, and a drain times out after two hours without progress',
   },
   onDrainTimeout: {
     value: oneOf('give-back', 'wait', 'force'),
     help: 'What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them.',
-    otherwise: '`give-back`, but see `drainTimeout`',
+    otherwise:
+      'not set, and the node is uncordoned unless a setting such as `drainTimeout` or `drainDespiteImpossibleBudgets` deletes its pods',
     agentLevel: 2,
   },
   drainPodSelector: {
     value: matching('^.{1,2000}$', 'a label selector such as app!=etcd, or none'),
     help: "The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's pools refuse it.",
-    otherwise: 'all',
+    otherwise: 'not set, and all pods are drained',
     agentLevel: 2,
   },
   updateTimeout: {

@@ -1,7 +1,7 @@
 import { type Key, type KeyName, keyRows } from './keys.js';
 
 /** A key's default as the manual writes it. */
-const defaultText = (key: Key): string | undefined => (key.default === undefined ? key.otherwise : `\`${key.default}\``);
+const defaultText = (key: Key): string | undefined => key.otherwise ?? (key.default === undefined ? undefined : `\`${key.default}\``);
 
 /** A key's meaning and default. */
 export const helpText = (key: Key): string => (defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`);

@@ -26,13 +26,13 @@ export interface RolloutSchedule {
    */
   readonly expectedNodeDuration?: string;
   /**
-   * Number of nodes that are updated before all others, to test the new version. Default: 0, or 1 with `soak`. Limit: 100. No effect for
-   * nodes that you select.
+   * Number of nodes that are updated before all others, to test the new version. Default: with a `soak` above zero 1, otherwise 0. Limit:
+   * 100. No effect for nodes that you select.
    */
   readonly canary?: number;
   /**
-   * How long the updated canaries must stay healthy before other nodes are updated. With `canary` alone, it is one minute. Default: `0s`.
-   * No effect for nodes that you select.
+   * How long the updated canaries must stay healthy before other nodes are updated. Default: one minute if `canary` is above zero,
+   * otherwise no soak. No effect for nodes that you select.
    */
   readonly soak?: string;
   /**
@@ -50,8 +50,8 @@ export interface RolloutSchedule {
   /**
    * How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when their node is tainted. For other pods,
    * it counts from when no other node can be updated. `0s` ignores the annotations. The annotations of the cluster autoscaler and
-   * Karpenter count in an InPlacePool and under `roll`, and elsewhere only if this field is set. Default: `1h`. No effect for nodes that
-   * you select.
+   * Karpenter count in an InPlacePool and under `roll`, and elsewhere only if this field is set. Default: not set, and the wait is one
+   * hour. No effect for nodes that you select.
    */
   readonly podHoldTimeout?: string;
   /**
@@ -105,10 +105,10 @@ export interface PoolPolicy extends RolloutSchedule {
   readonly manualMaximumParallel?: number;
   /**
    * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`).
-   * Default: `shipped`. No effect for `roll`.
+   * Default: in an InPlacePool `gep`, elsewhere `shipped`. No effect for `roll`.
    */
   readonly vocabulary?: 'gep' | 'shipped';
-  /** Name that is recorded with each cordon. Default: `gardener-inplace`. No effect for `roll`. */
+  /** Name that is recorded with each cordon. Not allowed in an InPlacePool. Default: `gardener-inplace`. No effect for `roll`. */
   readonly owner?: string;
   /**
    * Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. Default: `true`. No
@@ -142,23 +142,25 @@ export interface PoolPolicy extends RolloutSchedule {
    * `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load
    * balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay
    * if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no
-   * label and does not wait. `0s` sets no label. Default: `0s`.
+   * label and does not wait. `0s` sets no label. Default: no delay.
    */
   readonly loadBalancerDelay?: string;
   /**
    * How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this
    * field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that
-   * cannot be evicted are then deleted. Default: `2h`.
+   * cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. Setting this field without `onDrainTimeout` is
+   * deprecated. Default: not set, and a drain times out after two hours without progress.
    */
   readonly drainTimeout?: string;
   /**
    * What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the
-   * remaining pods, whatever protects them. Default: `give-back`, but see `drainTimeout`.
+   * remaining pods, whatever protects them. Default: not set, and the node is uncordoned unless a setting such as `drainTimeout` or
+   * `drainDespiteImpossibleBudgets` deletes its pods.
    */
   readonly onDrainTimeout?: 'give-back' | 'wait' | 'force';
   /**
    * The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's
-   * pools refuse it. Default: all.
+   * pools refuse it. Default: not set, and all pods are drained.
    */
   readonly drainPodSelector?: string;
   /** How long the update of a drained node may take. A timeout on the node's Machine takes precedence. Default: `20m`. */
@@ -210,7 +212,7 @@ export interface ResolvedPolicy extends CanonicalPolicy {
   readonly order: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /** Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). */
   readonly vocabulary: 'gep' | 'shipped';
-  /** Name that is recorded with each cordon. */
+  /** Name that is recorded with each cordon. Not allowed in an InPlacePool. */
   readonly owner: string;
   /** Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. */
   readonly skipForeignCordons: boolean;

@@ -7,9 +7,9 @@ import { ignoredKeys } from '../../src/policy/policy.js';
 const ignored = (policy: PoolPolicy, driver: DriverName): readonly string[] => ignoredKeys(policy, driver).map(({ key }) => key);
 
 describe('the table of policy keys', () => {
-  it('gives each key one default, which is valid', () => {
+  it('gives each key a default, which is valid', () => {
     const rows = keyRows.filter(([, key]) => key.millisecondsOf === undefined);
-    expect(rows.filter(([, key]) => (key.default === undefined) === (key.otherwise === undefined))).toEqual([]);
+    expect(rows.filter(([, key]) => key.default === undefined && key.otherwise === undefined)).toEqual([]);
     expect(checkPolicy(Object.fromEntries(rows.map(([name, key]) => [name, key.default])))).toMatchObject({ ok: true });
   });
 

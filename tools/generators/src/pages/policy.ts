@@ -59,7 +59,8 @@ const introduction = `A rollout policy says when the nodes of a pool are updated
   goes. For an InPlacePool, [InPlacePool fields](inplacepool.md#policy) has the same list with the defaults and limits that apply there.
 
   Every top-level field is optional, and deprecated fields still work. Write durations like \`90s\`, \`1h30m\` or \`2d\`. The
-  [variables](../behavior/checks-and-hooks.md#variables) of checks and hooks are listed separately.
+  [variables](../behavior/checks-and-hooks.md#variables) of checks and hooks are listed separately. You can write out a
+  default that is printed as code. To get a default that is described in words, leave the field out.
 
   Some fields have no effect in some pools, and setting them there gives the warning \`KEY_IGNORED\`. The tables use these short names:`;
 
