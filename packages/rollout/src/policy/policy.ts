@@ -80,20 +80,36 @@ export const withoutIgnored = (policy: PoolPolicy, driver: DriverName): PoolPoli
 
 const drivers: readonly DriverName[] = ['machines', 'manual', 'nodes', 'by-hand'];
 
+/** The keys that ask for force without saying so. An API server shows 120 characters of a warning, so the words are few. */
+function deletionWarnings(policy: PoolPolicy): ReturnType<typeof policyWarnings> {
+  if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
+  const { isDrainTimeoutStated, drainDespiteImpossibleBudgets } = resolvePolicy(policy);
+  const deletes = 'lets a drain delete protected pods';
+  const ofTimeout = policy.drainTimeout === undefined ? `drainTimeoutMilliseconds ${deletes}` : `drainTimeout ${deletes} (deprecated)`;
+  const overridesBudgets = [drainDespiteImpossibleBudgets].flat().some(Boolean);
+  const details = [...(isDrainTimeoutStated ? [ofTimeout] : []), ...(overridesBudgets ? [`drainDespiteImpossibleBudgets ${deletes}`] : [])];
+  return details.map((detail) => ({ code: 'DELETES_PROTECTED_PODS', detail, help: 'set onDrainTimeout to give-back or force' }));
+}
+
 /**
- * One warning for each key of a valid policy that has no effect under a driver: `machines` is `planPool`, `manual` is `planConductor`,
- * and `nodes` is `planNodes`. `by-hand` gives those that a pool skips on top of that if people select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes` include these warnings.
+ * One warning for each key of a valid policy that deletes protected pods without `onDrainTimeout`, or has no effect under a driver:
+ * `machines` is `planPool`, `manual` is `planConductor`, and `nodes` is `planNodes`. `by-hand` gives only the keys that a pool skips on top
+ * of that if people select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes` include these warnings.
  *
+ * @param orchestrationType `Manual` if people select the nodes, which adds the warnings of `by-hand`. Default: `Auto`.
  * @example policyWarnings({ taintAfterUpdate: true }, 'manual') // [{ code: 'KEY_IGNORED', detail: 'taintAfterUpdate has no effect: …' }]
  */
 export function policyWarnings(
   policy: PoolPolicy,
   driver: 'machines' | 'manual' | 'nodes' | 'by-hand',
-): readonly { readonly code: 'KEY_IGNORED'; readonly detail: string; readonly help: string }[] {
+  orchestrationType: 'Auto' | 'Manual' = 'Auto',
+): readonly { readonly code: 'DELETES_PROTECTED_PODS' | 'KEY_IGNORED'; readonly detail: string; readonly help: string }[] {
   if (!drivers.includes(driver)) throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
-  return ignoredKeys(policy, driver).map(({ key, why }) => ({
-    code: 'KEY_IGNORED',
-    detail: `${key} has no effect: ${why}`,
-    help: 'remove it from the policy',
-  }));
+  const unused = (keys: readonly IgnoredKey[]): ReturnType<typeof policyWarnings> =>
+    keys.map(({ key, why }) => ({ code: 'KEY_IGNORED', detail: `${key} has no effect: ${why}`, help: 'remove it from the policy' }));
+  const ignored = ignoredKeys(policy, driver);
+  if (driver === 'by-hand') return unused(ignored);
+  if (orchestrationType !== 'Manual') return [...deletionWarnings(policy), ...unused(ignored)];
+  const inManualPool = [...ignored.filter(({ key }) => key !== 'manualMaximumParallel'), ...ignoredKeys(policy, 'by-hand')];
+  return [...deletionWarnings(policy), ...unused(inManualPool)];
 }

@@ -56,12 +56,13 @@ function looksUpdated(node: Node, target: string): boolean {
 }
 
 /** Without what `resolvePolicy` derives, which a stated policy may not contain. JSON drops a comparator. */
-const statedPolicy = (policy: PoolPolicy): object =>
-  Object.fromEntries(
-    Object.entries(withoutDefinitions(policy)).filter(
-      ([key]) => key !== 'isDrainTimeoutStated' && !(key.endsWith('Milliseconds') && Reflect.get(policy, key.slice(0, -12))),
-    ),
-  );
+function statedPolicy(policy: PoolPolicy): object {
+  function isDerived(key: string): boolean {
+    if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false) return true;
+    return key === 'isDrainTimeoutStated' || (key.endsWith('Milliseconds') && Boolean(Reflect.get(policy, key.slice(0, -12))));
+  }
+  return Object.fromEntries(Object.entries(withoutDefinitions(policy)).filter(([key]) => !isDerived(key)));
+}
 
 /**
  * The label and annotation with which a Lease describes a pool under `planNodes`, so that `kubectl inplace` shows it. `runNodeRollout`

@@ -96,6 +96,11 @@ export interface PoolWarning {
      */
     | 'CANARY_IDLE'
     /**
+     * The policy has `drainTimeout` or `drainDespiteImpossibleBudgets` without `onDrainTimeout`, so a drain deletes pods whose eviction is
+     * refused. Fix: Set `onDrainTimeout` to `give-back` or `wait` to keep the pods, or to `force` to delete them.
+     */
+    | 'DELETES_PROTECTED_PODS'
+    /**
      * No maintenance window is long enough for the grace period of a pod on some nodes. Fix: Widen the window, or lower the grace period.
      */
     | 'FITS_NO_WINDOW'

@@ -32,8 +32,7 @@ const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] 
       : [limitUnreadable(`${limits.join(' and ')} of MachineDeployment/${nameOf(deployment)}`, 'both its limits count')];
   }),
   ...unreadable({ maxUnavailable: policy.maxUnavailable }).map((limit) => limitUnreadable(`${limit} of the policy`, 'it counts')),
-  ...policyWarnings(policy, 'machines'),
-  ...(view.isAuto ? [] : policyWarnings(policy, 'by-hand')),
+  ...policyWarnings(policy, 'machines', view.isAuto ? 'Auto' : 'Manual'),
 ];
 
 /** The controller stores progress that the given policy would not. */

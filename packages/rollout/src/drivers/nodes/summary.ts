@@ -84,7 +84,6 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
       const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
       return nodeReport(node, { machine: '', phase, isUpdated, blocker: reason(), notes, pods }, member && evidence);
     });
-    const { manualMaximumParallel: _, ...ofManualPool } = policy;
     return {
       nodes: reports.sort((a, b) => (a.node < b.node ? -1 : 1)),
       warnings: [
@@ -92,9 +91,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
         ...(starts.warnings ?? []),
         // The caller is running, so its own taints are not left over.
         ...closedWarnings(nodes.filter(({ node }) => !isClosedBy(node, policy.owner))),
-        ...(rollout.isAuto
-          ? policyWarnings(policy, 'nodes')
-          : [...policyWarnings(ofManualPool, 'nodes'), ...policyWarnings(policy, 'by-hand')]),
+        ...policyWarnings(policy, 'nodes', rollout.isAuto ? 'Auto' : 'Manual'),
         ...setAsideWarnings(
           setAside,
           nodes.map(({ name }) => name),
