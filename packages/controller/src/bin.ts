@@ -13,6 +13,7 @@ import { leaseName } from './access.js';
 import { checkAccess } from './check-access.js';
 import { type ControllerConfig, readControllerConfig } from './config.js';
 import { runInPlacePools } from './in-place-pools/controller.js';
+import { deletionWarnings } from './loop/events.js';
 import { RivalControllerError, runPoolController } from './machines/controller.js';
 import { createPoolRecorder } from './pool-recorder.js';
 
@@ -73,10 +74,12 @@ await runProgram({
   version,
   summary: 'Updates the worker pools of one namespace, or the InPlacePools of a cluster, in place.',
   readConfig: readControllerConfig,
-  warningsOf: ({ policy: { checks = [], hooks = [] } = {} }) =>
-    [...checks, ...hooks].flatMap((action) =>
+  warningsOf: ({ policy = {} }) => [
+    ...deletionWarnings(policy),
+    ...[...(policy.checks ?? []), ...(policy.hooks ?? [])].flatMap((action) =>
       unreplacedVariables(action).map(([field, detail]) => `${action.name} will fail: its ${field} ${detail}`),
     ),
+  ],
   defaultProbePort: 8081,
   run,
 });

@@ -44,6 +44,17 @@ describe.each(programs)('%s', (program) => {
     expect(pool.events.map(({ note }) => note).join()).not.toContain('token=');
   });
 
+  it.each<[PoolPolicy, number]>([
+    [{ drainTimeout: '2h' }, 1],
+    [{ updateTimeout: '2h' }, 0],
+  ])('says of %j %d times in a rollout that it deletes protected pods', async (policy, times) => {
+    pool = await startAnyPool(program, policy);
+    await pool.start();
+    await pool.until(happened('RolloutCompleted'));
+    const timesIn = (lines: readonly unknown[]) => lines.filter((line) => JSON.stringify(line).includes('delete protected pods')).length;
+    expect([timesIn(pool.events), timesIn([...pool.lines, ...pool.warnings])]).toEqual([times, times]);
+  });
+
   it('ends without a held node, and starts again once it is released', async () => {
     pool = await startAnyPool(program);
     await pool.annotate('c', { [hold]: '' });

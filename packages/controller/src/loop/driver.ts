@@ -70,6 +70,8 @@ export interface PoolView {
   readonly status: PoolStatus;
   /** The object that gets the Events of the pool. */
   readonly regarding: KubeObject | undefined;
+  /** What the owner of the pool should know about its settings. Each is reported when it appears. */
+  readonly warnings?: readonly string[];
   /** What the stored objects show to be reported already, so that a restart repeats few Events. `cause` is a condition's reason. */
   readonly stored: () => {
     readonly isRunning?: boolean | undefined;

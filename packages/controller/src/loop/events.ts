@@ -1,7 +1,9 @@
 // The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events expire and may be lost,
 // so each is also logged, and `explain` does not depend on them.
+import { fnv32a } from '@gardener-inplace/api/helpers';
 import type { EventRecorder, KubeObject, Logger } from '@gardener-inplace/kube-runtime';
-import type { Blocker, Call, DecisionKind, PoolStatus } from '@gardener-inplace/rollout';
+import type { Blocker, Call, DecisionKind, PoolPolicy, PoolStatus } from '@gardener-inplace/rollout';
+import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { ClusterCaches } from './cluster-caches.js';
 import type { PoolView, Step } from './driver.js';
 
@@ -27,6 +29,7 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
   'create-machine': { reason: 'MachineCreated', action: 'Scaling' },
   replace: { reason: 'FailedMachineDeleted', action: 'Repairing', type: 'Warning' },
   'delete-surplus': { reason: 'MachineDeleted', action: 'Scaling' },
+  doubtful: { reason: 'PoolWarning', action: 'Validating', type: 'Warning' },
   started: { reason: 'RolloutStarted', action: 'Updating' },
   failed: { reason: 'UpdateFailed', action: 'Updating', type: 'Warning' },
   unwritable: { reason: 'NodeUnwritable', action: 'Updating', type: 'Warning' },
@@ -37,6 +40,7 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
 
 /** The messages in the log, for the Events that no decision stands for. */
 const headlines = {
+  doubtful: 'Settings of pool are doubtful',
   started: 'Rollout started',
   release: 'Node is back in service',
   failed: 'Update of node failed',
@@ -79,6 +83,10 @@ function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): 
 export const reasonOf = ({ code }: Blocker): string =>
   code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
 
+/** These warnings are the same under every driver. */
+export const deletionWarnings = (policy: PoolPolicy): readonly string[] =>
+  policyWarnings(policy, 'machines').flatMap(({ code, detail, help }) => (code === 'DELETES_PROTECTED_PODS' ? `${detail}; ${help}` : []));
+
 export type PoolEvents = ReturnType<typeof createPoolEvents>;
 
 interface Outlets {
@@ -100,6 +108,7 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
   let reported: Reported | undefined;
   let lastStatus: PoolStatus | undefined;
   let isInterrupted = false;
+  let warned: readonly string[] = [];
 
   /** Records the Event of an occasion. Returns the level and the fields of its line in the log, or undefined if there is no Event. */
   function send(occasion: Occasion, { regarding, action, ...occurrence }: Occurrence) {
@@ -131,6 +140,14 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
     });
   // A node that is lost has only its name.
   const nodeNamed = (name: string) => ({ apiVersion: 'v1', kind: 'Node', metadata: nodes.get(name)?.metadata ?? { name } });
+
+  function recordNewWarnings({ regarding, warnings = warned }: PoolView): void {
+    // The first plan may have yet to create the pool's Lease.
+    if (regarding === undefined) return;
+    for (const warning of warnings.filter((each) => !warned.includes(each)))
+      record('doubtful', regarding, warning, { action: `Validating${fnv32a(warning)}` });
+    warned = warnings;
+  }
 
   function eventOf({ kind, subject, why: note, regarding }: Step): ReturnType<typeof send> {
     if (!subject.startsWith('Node/')) return send(kind, { regarding: regarding?.(), note });
@@ -166,6 +183,7 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
       const before = reported ?? reportedEarlier(view, steps);
       const isRunning = !isOver(status) && (before.isRunning || hasCandidates(status) || steps.some(({ kind }) => kind === 'candidate'));
       const cause = needsPerson && reasonOf(needsPerson);
+      recordNewWarnings(view);
       if (isRunning && !before.isRunning) record('started', regarding, `the update of pool ${pool} has started`);
       for (const { name, state, detail = 'the update failed' } of status.nodes) {
         if (state === 'failed' && !before.failed.includes(name)) record('failed', nodeNamed(name), detail);

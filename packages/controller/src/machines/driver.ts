@@ -13,6 +13,7 @@ import {
 } from '@gardener-inplace/rollout/machines';
 import { nodeNameOf } from '../loop/cluster-caches.js';
 import { type LoopDriver, nothingToDo, type Pass, type Plan, type PoolView, poolIsGone, type Step } from '../loop/driver.js';
+import { deletionWarnings } from '../loop/events.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
@@ -120,7 +121,10 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     return {
       work: { nodes: snapshot.nodes.map(nameOf), isRunning },
       reliesOn: { nodes: decisions.flatMap(({ reliesOn = [] }) => reliesOn), replan },
-      view: key === orphanedSetsKey ? undefined : () => viewOf(snapshot, statusOfPool(complete, policy, now), decisions),
+      view:
+        key === orphanedSetsKey
+          ? undefined
+          : () => ({ ...viewOf(snapshot, statusOfPool(complete, policy, now), decisions), warnings: deletionWarnings(policy) }),
       // Their target is a hash, which `describeTarget` replaces.
       calls: () =>
         isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now).map((call) => ({ ...call, target: undefined })),

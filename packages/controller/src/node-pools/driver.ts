@@ -3,7 +3,7 @@ import { type Node, resources } from '@gardener-inplace/api';
 import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
 import type { ConductorPlan } from '@gardener-inplace/rollout';
 import { type LoopDriver, type Facts, nothingToDo, type Pass, type Plan, type PoolView, type Step } from '../loop/driver.js';
-import { workOf } from '../loop/events.js';
+import { deletionWarnings, workOf } from '../loop/events.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createNodePoolReader, type NodePoolObjects, type NodePoolSource } from './reader.js';
@@ -102,6 +102,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
       view: () => ({
         ...view,
         status: plan.poolStatus,
+        warnings: deletionWarnings(kind.policy),
         regarding: leaseReference(polled.lease),
       }),
       calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),

@@ -70,7 +70,8 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
     if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
     updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
-    for (const { detail, help } of plan.warnings) onWarning(`${detail}; ${help}`);
+    // The policy cannot change, so `runNodePool` warns of deletions once.
+    for (const { code, detail, help } of plan.warnings) if (code !== 'DELETES_PROTECTED_PODS') onWarning(`${detail}; ${help}`);
     const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
     const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
     if (alarm !== undefined && subject !== lastAlarm) onWarning(alarm.detail);

@@ -13,6 +13,7 @@ import {
 import type { NodeObjects } from '@gardener-inplace/rollout';
 import { createDrainCheckPodReader } from '../loop/cached-objects.js';
 import type { Step } from '../loop/driver.js';
+import { deletionWarnings } from '../loop/events.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
 import { createNodePoolDriver, type NodePoolKind, type NodePoolPlan } from './driver.js';
@@ -54,6 +55,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   signal: AbortSignal,
 ): Promise<P | undefined> {
   const { dryRun, clock = systemClock, metrics, allowCommands, describeTarget, onWarning = () => undefined } = options;
+  for (const warning of deletionWarnings(kind.policy)) onWarning(warning);
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
   let end: { readonly plan: P } | { readonly error: unknown } | undefined;
