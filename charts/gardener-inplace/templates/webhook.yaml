@@ -34,7 +34,7 @@ spec:
   dnsNames: [{{ printf "%s.%s.svc" $name .Release.Namespace | quote }}]
   issuerRef: {{ $certManager.issuerRef | default (dict "kind" "Issuer" "name" $name) | toJson }}
 {{- end }}
-{{- $config := dict "inPlacePools" true "kubernetesVersion" .Capabilities.KubeVersion.Version "port" 9743 "probePort" 9782 }}
+{{- $config := dict "inPlacePools" true "controllerNamespace" .Release.Namespace "kubernetesVersion" .Capabilities.KubeVersion.Version "port" 9743 "probePort" 9782 }}
 {{- if $tlsSecret }}
 {{- $_ := merge $config (dict "certificateFile" "/etc/gardener-inplace-tls/tls.crt" "keyFile" "/etc/gardener-inplace-tls/tls.key") }}
 {{ include "gardener-inplace.webhookAccess" . }}

@@ -35,7 +35,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
   }
   if (config.inPlacePools === true) {
     log.info({ url: await serveProbes({ readyz: { webhook: listening } }) }, 'Probes started');
-    return serve(poolRoutes(client, log), () => true);
+    return serve(poolRoutes(client, log, config.controllerNamespace), () => true);
   }
 
   // The caches outlive the signal, because reviews in progress still read them.

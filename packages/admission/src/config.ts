@@ -30,6 +30,8 @@ export interface AdmissionConfig {
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
   /** Check InPlacePools, and nothing else. Default: false. */
   readonly inPlacePools?: boolean;
+  /** With `inPlacePools`: the controller's namespace, which must hold the Secrets of a pool. Default: only the controller checks that. */
+  readonly controllerNamespace?: string;
   /** What to check. The program starts only if it can check all of these. Default: whatever the cluster allows. */
   readonly questions?: readonly WebhookQuestion[];
 }
@@ -54,6 +56,9 @@ export const admissionFields: Readonly<Record<keyof AdmissionConfig, ConfigSchem
   strict: boolean('Also refuse risky changes that Gardener accepts. Default: false.'),
   logLevel: logLevel('Lowest level that is logged. Default: info.'),
   inPlacePools: boolean('Check InPlacePools, and nothing else. Default: false.'),
+  controllerNamespace: string(
+    "With `inPlacePools`: the controller's namespace, which must hold the Secrets of a pool. Default: only the controller checks that.",
+  ),
   questions: {
     type: 'array',
     title: 'a non-empty list',

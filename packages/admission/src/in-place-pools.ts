@@ -23,7 +23,7 @@ const trimNode = ({ metadata: { name = '', labels = {} } = {}, status }: Node): 
   status: { nodeInfo: { kubeletVersion: status?.nodeInfo?.kubeletVersion ?? '' } },
 });
 
-export function poolRoutes(client: KubeClient, log: Logger): Webhook['routes'] {
+export function poolRoutes(client: KubeClient, log: Logger, controllerNamespace?: string): Webhook['routes'] {
   const handler = inPlacePoolHandler(async () => {
     const signal = AbortSignal.timeout(readMilliseconds);
     try {
@@ -31,7 +31,7 @@ export function poolRoutes(client: KubeClient, log: Logger): Webhook['routes'] {
         listAll<Node>(client, resources.nodes, { signal, transform: trimNode }),
         listAll<InPlacePool>(client, resources.inPlacePools, { signal }),
       ]);
-      return { nodes: nodes.items, pools: pools.items };
+      return { nodes: nodes.items, pools: pools.items, namespace: controllerNamespace };
     } catch (err) {
       log.warn({ err }, 'Nodes and pools could not be read');
       return undefined;

@@ -29,7 +29,7 @@ async function review(spec: object, old?: object) {
     object: pool(spec),
     oldObject: old && pool(old),
   };
-  const route = poolRoutes(withoutReadLimits(client), silentLogger)['/validate/inplacepools']!;
+  const route = poolRoutes(withoutReadLimits(client), silentLogger, 'ops')['/validate/inplacepools']!;
   const { body } = await route({ apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request });
   return (body as { readonly response: { readonly allowed: boolean; readonly warnings?: readonly string[] } }).response;
 }
@@ -41,6 +41,8 @@ it.each<[string, object, object | undefined, boolean]>([
   ['a skipped minor', skipping, undefined, false],
   ['a change to a downgrade', { kubernetesVersion: '1.33.1' }, { kubernetesVersion: '1.33.4' }, false],
   ['another change beside a stored version', { ...skipping, target: 'v2' }, skipping, true],
+  ["a Secret in the controller's namespace", { policy: { hooks: [{ name: 'a', secret: 'ops/chat' }] } }, undefined, true],
+  ['a Secret in another', { policy: { hooks: [{ name: 'a', secret: 'apps/chat' }] } }, undefined, false],
   ['a pool that does nothing', { reboot: 'Never' }, undefined, false],
   ['a pause of such a pool', { reboot: 'Never', paused: true }, { reboot: 'Never' }, true],
 ])('judges %s', async (_, spec, old, isAllowed) => {
