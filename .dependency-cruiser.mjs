@@ -28,7 +28,7 @@ export const floors = [
     title: 'floor 1a: pure, browser-safe',
     isPure: true,
     packages: {
-      'admission-handlers': ['validation', 'declared-features', 'api'],
+      'admission-handlers': ['validation', 'rollout', 'declared-features', 'api'],
       'declared-features': ['api'],
       'node-state': ['api'],
       rollout: ['node-state', 'api'],

@@ -240,6 +240,9 @@ importers:
       '@gardener-inplace/declared-features':
         specifier: workspace:^
         version: link:../declared-features
+      '@gardener-inplace/rollout':
+        specifier: workspace:^
+        version: link:../rollout
       '@gardener-inplace/validation':
         specifier: workspace:^
         version: link:../validation
@@ -262,6 +265,9 @@ importers:
       '@gardener-inplace/admission':
         specifier: workspace:^
         version: link:../admission
+      '@gardener-inplace/admission-handlers':
+        specifier: workspace:^
+        version: link:../admission-handlers
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
@@ -301,6 +307,9 @@ importers:
 
   packages/controller:
     dependencies:
+      '@gardener-inplace/admission-handlers':
+        specifier: workspace:^
+        version: link:../admission-handlers
       '@gardener-inplace/api':
         specifier: workspace:^
         version: link:../api
@@ -316,9 +325,6 @@ importers:
       '@gardener-inplace/rollout':
         specifier: workspace:^
         version: link:../rollout
-      '@gardener-inplace/validation':
-        specifier: workspace:^
-        version: link:../validation
     devDependencies:
       '@gardener-inplace/simulation':
         specifier: workspace:^

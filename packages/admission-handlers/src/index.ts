@@ -5,7 +5,7 @@
  * - Answer a request: {@link answerReview}
  * - Judge Gardener's kinds: {@link shootHandler}, {@link cloudProfileHandler}, {@link namespacedCloudProfileHandler},
  *   {@link machineDeploymentHandler}
- * - Judge InPlacePools: {@link inPlacePoolHandler}
+ * - Judge InPlacePools: {@link inPlacePoolHandler}, or {@link judgeInPlacePool} without a request
  * - Judge pods and ResourceSlices: {@link declaredFeaturesHandler}
  *
  * @packageDocumentation
@@ -30,5 +30,6 @@ export {
   type ShootHandlerOptions,
 } from './handlers.js';
 export { inPlacePoolHandler } from './in-place-pools.js';
+export { judgeInPlacePool, type InPlacePoolVerdict } from './pool-verdict.js';
 export { extenderRoute, reviewRoute, type Answer, type Route } from './routes.js';
 export { declaredFeaturesHandler, featureGateWarnings, type DeclaredFeaturesHandlerOptions } from './declared-features.js';

@@ -56,7 +56,8 @@ const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
 
 /**
  * Judges an InPlacePool, and its Kubernetes version for each of its nodes. It never throws on a malformed pool. An unknown field is an
- * error only in `spec`. The values of `spec.policy` are left to `checkPolicy` of the rollout package.
+ * error only in `spec`. It does not check the values of `spec.policy`. For the whole verdict, call `judgeInPlacePool` of
+ * `@gardener-inplace/admission-handlers`.
  *
  * ```ts
  * const { errors, warnings, refusals } = reviewInPlacePool(pool, { pools, nodes, serverVersion: 'v1.33.4', namespace: 'gardener-inplace' });

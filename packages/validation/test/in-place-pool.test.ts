@@ -89,7 +89,6 @@ it.each<[object, string[]]>([
   [{ upToDate: ['test ! -e /flag'] }, ['spec.upToDate']],
   [{ prepare: ['get', '$TARGET'], apply: ['get', '&&', 'go'] }, ['spec.prepare', 'spec.apply']],
   [{ apply: ['tar', '-C', '/opt', '-xf', '$TARGET.tgz'] }, ['spec.apply']],
-  [{ orchestrationType: 'Manual', policy: { maxUnavailable: 1 } }, ['spec.policy.maxUnavailable']],
   [{ nodeSelector: { matchLabels: null } }, ['spec.nodeSelector.matchLabels']],
   [{ nodeSelector: { matchLabels: { [marks.controlPlane]: '' } } }, ['spec.nodeSelector']],
 ])('a pool with %j has warnings at %j', (spec, fields) => {

@@ -19,7 +19,7 @@ import {
   rolledByOthers,
   throwWithAdvice,
 } from '../conductor/start.js';
-import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
+import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { type Advice, detailOf, helpOf } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
@@ -54,7 +54,8 @@ export const execute = (call: Call): Promise<number> =>
       const patiently = <T>(check: () => Promise<T>): Promise<T> => outlastRestart(check, cluster, pool, policy, restart);
       try {
         policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
-        reviewConductorPolicy(call, policy);
+        // The conductor itself warns of deletions.
+        warnOfPolicy(call, forGardener(policy), 'KEY_IGNORED');
         if (dryRun !== 'client') await patiently(() => requireRights(cluster, pool, policy));
         if (dryRun !== 'none') policy = withoutCalls(call, policy);
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);

@@ -1,5 +1,5 @@
 import { unreplacedVariables } from '@gardener-inplace/api/helpers';
-import { checkPolicy, type PoolPolicy } from '@gardener-inplace/rollout';
+import { checkPolicy, type PoolPolicy, type PoolWarning } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
@@ -32,15 +32,10 @@ export async function readPolicy(call: Source): Promise<PoolPolicy> {
   );
 }
 
-/** Prints a warning for each key that has no effect for the conductor. */
-export function warnOfIgnoredKeys({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy, prefix = ''): void {
-  for (const { detail, help } of policyWarnings(policy, 'manual')) writeLine(stderr, `warning: ${prefix}${detail}; ${help}`);
-}
-
-/** What `roll` and the conductor's manifests say about a policy. */
-export function reviewConductorPolicy(call: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
-  warnOfIgnoredKeys(call, forGardener(policy));
-  warnOfDeletions(call, policy);
+/** Prints the warnings about a conductor's policy, or only those with one code. */
+export function warnOfPolicy({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy, only?: PoolWarning['code']): void {
+  for (const { code, detail, help } of policyWarnings(policy, 'manual'))
+    if (only === undefined || code === only) writeLine(stderr, `warning: ${detail}; ${help}`);
 }
 
 export function warnOfVariables({ stderr }: Pick<Call, 'stderr'>, { checks = [], hooks = [] }: PoolPolicy): void {
@@ -49,25 +44,12 @@ export function warnOfVariables({ stderr }: Pick<Call, 'stderr'>, { checks = [],
       writeLine(stderr, `warning: ${action.name} will fail: its ${field} ${detail}`);
 }
 
-export function warnOfDeletions({ stderr }: Pick<Call, 'stderr'>, policy: PoolPolicy): void {
-  for (const warning of deletionWarnings(policy)) writeLine(stderr, `warning: ${warning}`);
-}
-
 /** @throws Problem `POLICY_INVALID` if the policy lets pods stay. */
 export function forGardener(policy: PoolPolicy): PoolPolicy {
   if (policy.drainPodSelector === undefined) return policy;
   const detail = "drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes";
   throw new Problem('POLICY_INVALID', { where: '--policy', detail, help: 'remove it; it belongs in the policy of an InPlacePool' });
 }
-
-/** The keys that ask for force without saying so. */
-export const deletionWarnings = (policy: PoolPolicy): readonly string[] =>
-  (['drainTimeout', 'drainTimeoutMilliseconds', 'drainDespiteImpossibleBudgets'] as const)
-    .filter(() => policy.onDrainTimeout === undefined && policy.drainPodSelector !== 'none')
-    .filter((key) => [policy[key] ?? []].flat().some((value) => value !== false))
-    .map((key) => `${key} ${deletesProtectedPods}; set onDrainTimeout to give-back or wait to keep them, or to force to confirm`);
-
-export const deletesProtectedPods = 'lets a drain delete protected pods, whose eviction is refused';
 
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   const files = await readTexts(call, path);

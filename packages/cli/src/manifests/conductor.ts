@@ -6,7 +6,7 @@ import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
 import { clusterRules, nodeLeaseRules, optionalRules, systemRules, workloadRules } from '../conductor/access.js';
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
-import { readPolicy, reviewConductorPolicy } from '../files/read-policy.js';
+import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
 import { locatingProblems, mebibytesOf } from './programs.js';
 
@@ -37,7 +37,7 @@ export async function conductor(call: Call): Promise<readonly Manifest[]> {
   const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
   const policy = await readPolicy(call);
   refuseCommands(policy, '--policy');
-  reviewConductorPolicy(call, policy);
+  warnOfPolicy(call, forGardener(policy));
   warnOfUnmountedDirectories(call, policy);
   return [...new Set(options.pools)].flatMap((pool) => poolManifests(pool, policy, options));
 }

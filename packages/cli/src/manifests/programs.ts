@@ -8,7 +8,7 @@ import type { Call } from '../command-line/command.js';
 import type { FlagName } from '../command-line/flags.js';
 import { warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { type FileObject, settingsIn } from '../files/read-objects.js';
-import { readPolicy, warnOfDeletions, warnOfVariables } from '../files/read-policy.js';
+import { readPolicy, warnOfPolicy, warnOfVariables } from '../files/read-policy.js';
 import { readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
@@ -25,7 +25,9 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
   const file = await readConfig(call, generate);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
   warnOfVariables(call, (file?.value['policy'] ?? {}) as PoolPolicy);
-  for (const warn of [warnOfUnmountedDirectories, warnOfDeletions]) warn(call, ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy);
+  const written = ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy;
+  warnOfUnmountedDirectories(call, written);
+  warnOfPolicy(call, written, 'DELETES_PROTECTED_PODS');
   return forCluster(call, manifests);
 }
 
@@ -37,7 +39,7 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const generate: Generate = ({ kubernetesVersion, featureGates: gates = {}, ...others } = {}) => {
     // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
     const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
-    const forPools = poolKeys(call, { port: 9743, probePort: 9782 });
+    const forPools = poolKeys(call, { port: 9743, probePort: 9782, controllerNamespace: namespace });
     const config = { ...forPools, ...others, kubernetesVersion: version ?? kubernetesVersion, ...(!forPools && { featureGates }) };
     return webhookManifests({ ...deploymentOptions(call), namespace, config, authority, tlsSecret } as WebhookManifestOptions);
   };
@@ -67,8 +69,8 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
 }
 
 /** The pods may use their nodes' network, so each program gets ports of its own, away from those that are usually taken. */
-const poolKeys = ({ flags }: Call, ports: object): object | undefined =>
-  flags['in-place-pools'] ? { inPlacePools: true, ...ports } : undefined;
+const poolKeys = ({ flags }: Call, own: object): object | undefined =>
+  flags['in-place-pools'] ? { inPlacePools: true, ...own } : undefined;
 
 type Generate = (config?: FileObject['value']) => ControllerManifests;
 

@@ -6,6 +6,8 @@ import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
 import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
 import { shorten } from './sanitize.js';
 
+const urgencyOf = (warning: PoolWarning): number => (isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS'));
+
 export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] =>
   loaded.pools.map((pool) => {
     const { namespace, name, isAuto } = pool;
@@ -16,7 +18,7 @@ export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, poli
     const advice = { ...known, wait: waitOf(figures, known), needsPerson, controllerNamespace: absence?.namespace };
     const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
     // Some views show only the first warnings.
-    const warnings = report.warnings.toSorted((a, b) => Number(isAboutProgram(b)) - Number(isAboutProgram(a)));
+    const warnings = report.warnings.toSorted((a, b) => urgencyOf(b) - urgencyOf(a));
     return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport({ ...report, warnings }, advice) };
   });
 

@@ -1,6 +1,6 @@
 import type { DrainRisk, ForecastPoolOptions, PoolForecast, PoolPolicy, RolloutAssumptions } from '@gardener-inplace/rollout';
+import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../command-line/command.js';
-import { warnOfIgnoredKeys } from '../files/read-policy.js';
 import { advisedForecast } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { drainRisks } from './drain-risks.js';
@@ -50,8 +50,8 @@ export function forecastPools(
   return pools.map((pool) => {
     const { isConducted, policy, rollout, caveats } = pool.forecast(call, options);
     for (const caveat of caveats) writeLine(call.stderr, notes[caveat](pool.name));
-    for (const { detail, help } of rollout.warnings ?? []) writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
-    if (isConducted) warnOfIgnoredKeys(call, policy, `pool ${pool.name}: `);
+    const warnings = [...(rollout.warnings ?? []), ...(isConducted ? policyWarnings(policy, 'manual') : [])];
+    for (const { detail, help } of warnings) writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
     const pending = rollout.nodes.filter(({ outcome }) => outcome !== 'done').map(({ name }) => name);
     const risks = pending.length === 0 ? [] : drainRisks(call, objects, pending, pool.members()[0]?.drainPolicy(policy));
     const { namespace, name } = pool;

@@ -18,7 +18,6 @@ import {
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { type CheckedKind, kindError, kindOf } from '../files/kinds.js';
-import { deletesProtectedPods } from '../files/read-policy.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 
@@ -91,6 +90,8 @@ export function checkObject(object: Plain, old: Plain | undefined, profiles: Pro
   if (errors !== undefined) return { depth: 'rules', errors, warnings };
   return { depth: 'structure', errors: [], note: 'only the structure is checked; its parent is needed too (--cloudprofile)' };
 }
+
+const deletesProtectedPods = 'lets a drain delete protected pods, whose eviction is refused';
 
 const drainLimitWarnings = (place: string, settings: object | undefined): readonly string[] =>
   Object.keys(settings ?? {})

@@ -1,9 +1,6 @@
-import type { InPlacePool, Node, Pod } from '@gardener-inplace/api';
-import { checkPolicy } from '@gardener-inplace/rollout';
-import { policyWarnings } from '@gardener-inplace/rollout/policy';
-import { type FieldError, reviewInPlacePool } from '@gardener-inplace/validation';
+import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
+import { type InPlacePool, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import type { FileObject } from '../files/read-objects.js';
-import { deletionWarnings } from '../files/read-policy.js';
 import type { Commands } from '../output/advised-commands.js';
 import { lostFeatures } from '../pools/in-place-facts.js';
 import type { Checked } from './check-object.js';
@@ -22,8 +19,9 @@ interface PoolSurroundings {
 const withoutNodes =
   'the files have no nodes, so the version is not compared with theirs; add `kubectl get nodes,pods -A -o json` with a later -f';
 const withoutPods = 'pods that come before the pool are not checked for lost features; name the file of the pool first';
+const withoutNamespace = "not checked: whether its Secrets are in the controller's namespace";
 
-/** Checks a pool. `old` is the stored one, whose status says which version is pending. */
+/** Checks a pool. `old` is the stored one. */
 export type PoolCheck = (object: Plain, old: Plain | undefined) => Checked;
 
 export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean, commands: Commands): PoolCheck {
@@ -35,36 +33,17 @@ export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean, 
 }
 
 function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, gap }: PoolSurroundings, commands: Commands): Checked {
-  const pool = { ...object, ...(old?.['status'] !== undefined && { status: old['status'] }) } as unknown as InPlacePool;
-  const { errors, versionErrors, warnings } = reviewInPlacePool(pool, { pools, nodes });
-  if (errors.length > 0) return { depth: 'rules', errors };
-  const policy = checkPolicy(pool.spec.policy ?? {});
-  const ofPolicy = (policy.ok ? [] : policy.errors).map(({ code, field, detail }): FieldError => ({
-    rule: code,
-    type: 'Invalid',
-    field: `spec.policy.${field}`,
-    value: undefined,
-    detail,
-    params: {},
-  }));
-  const skipped = policy.ok && pool.spec.orchestrationType === 'Manual' ? policyWarnings(policy.value, 'by-hand') : [];
+  const pool = object as unknown as InPlacePool;
+  const { errors, newErrors, warnings } = judgeInPlacePool(pool, { pools, nodes, old: old as InPlacePool | undefined });
+  if (errors.length > 0) return { depth: 'rules', errors: newErrors, warnings };
+  const gaps = [pool.spec.kubernetesVersion && gap, namesSecret(pool) && withoutNamespace].filter(Boolean);
   return {
     depth: 'rules',
-    errors: [...versionErrors, ...ofPolicy],
-    warnings: [
-      ...warnings,
-      ...skipped.map(({ detail, help }) => `spec.policy: ${detail}; ${help}`),
-      ...(policy.ok ? [...deletionWarnings(policy.value), ...bareSelector(policy.value.drainPodSelector)] : []).map(
-        (warning) => `spec.policy: ${warning}`,
-      ),
-      ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands),
-    ],
-    note: pool.spec.kubernetesVersion === undefined ? undefined : gap,
+    errors: newErrors,
+    warnings: [...warnings, ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands)],
+    note: gaps.join('; ') || undefined,
   };
 }
 
-/** A single word is more often a slip than the key of a label. */
-const bareSelector = (text = 'none'): readonly string[] =>
-  text !== 'none' && /^[\w-]+$/.test(text)
-    ? [`drainPodSelector drains only pods that have a label named ${text}; all others stay (to drain no pod, write none)`]
-    : [];
+const namesSecret = ({ spec: { policy } }: InPlacePool): boolean =>
+  [policy?.['checks'], policy?.['hooks']].flat().some((action) => isRecord(action) && Boolean(action['secret']));

@@ -1,3 +1,4 @@
+import { type InPlacePoolVerdict, judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { findCondition, isControlPlaneNode, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime';
@@ -5,7 +6,6 @@ import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { type InPlacePoolSnapshot, planInPlacePool, planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import { evictedWorkloads, nodesInRecord } from '@gardener-inplace/rollout/reading';
-import { reviewInPlacePool } from '@gardener-inplace/validation';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
@@ -76,12 +76,16 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     const around = [...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)), ...takenNodes(caches)];
     const evicted = evictedWorkloads({ record: pool.status?.record });
     const { pods, budgets, volumes, resourceSlices } = workloadsAround(caches, new Set(around.map(nameOf)), evicted);
-    const review = reviewInPlacePool(pool, { pools, nodes, namespace, serverVersion });
+    const review = judgeInPlacePool(pool, { pools, nodes, namespace, serverVersion });
     return planOf({ pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts }, pass);
   }
 
   async function planOf(
-    snapshot: InPlacePoolSnapshot & { readonly nodes: readonly Node[]; readonly pods: ReturnType<typeof workloadsAround>['pods'] },
+    snapshot: InPlacePoolSnapshot & {
+      readonly review: InPlacePoolVerdict;
+      readonly nodes: readonly Node[];
+      readonly pods: ReturnType<typeof workloadsAround>['pods'];
+    },
     pass: Pass,
   ): Promise<Plan> {
     const { pool, nodes, pods } = snapshot;
@@ -99,7 +103,7 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
           return planOf({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
         },
       },
-      view: () => viewOf(pool, found.poolStatus),
+      view: () => ({ ...viewOf(pool, found.poolStatus), warnings: snapshot.review.warnings }),
       calls: () => calls,
       begin: () => [...write.steps, ...decisions],
       // A refused eviction changes no object, but the next plan has to see it.

@@ -1,4 +1,5 @@
 // An InPlacePool, which holds its own policy and record.
+import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, type InPlacePoolStatus, resources } from '@gardener-inplace/api';
 import { findCondition, nameOf, own } from '@gardener-inplace/api/helpers';
 import { decodeNode } from '@gardener-inplace/node-state';
@@ -15,7 +16,6 @@ import {
   type Write,
 } from '@gardener-inplace/rollout';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
-import { reviewInPlacePool } from '@gardener-inplace/validation';
 import type { Call } from '../../command-line/command.js';
 import { commandsFor } from '../../output/advised-commands.js';
 import { limitLines, reportOfPlan } from '../../output/pool-report.js';
@@ -76,7 +76,7 @@ function snapshotOf(stored: InPlacePool, objects: ClusterObjects, policy: PoolPo
   const { inPlacePools = [], nodes, pods = [], budgets = [], volumes, replicas, resourceSlices, serverVersion } = objects;
   const pool = ifGiven(policy) ? { ...stored, spec: { ...stored.spec, policy: { ...policy } } } : stored;
   const pools = inPlacePools.map((each) => (each === stored ? pool : each));
-  const review = reviewInPlacePool(pool, { pools, nodes, serverVersion });
+  const review = judgeInPlacePool(pool, { pools, nodes, serverVersion });
   const errors = review.errors.length > 0 || pool !== stored ? review.errors : errorsInStatus(pool);
   return { pool, pools, nodes, pods, budgets, volumes, replicas, resourceSlices, review: { ...review, errors } };
 }
@@ -124,6 +124,7 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, absence: (Absence & Doubt
     return found ? [[nameOf(node), { ...found, isCurrent: found.revision === assignmentOf(node, [pool]).revision }] as const] : [];
   });
   const byNode = Object.fromEntries(answers);
+  const remarks = review.warnings.filter((warning) => !report.warnings.some(({ detail }) => warning.includes(detail)));
   const limit = isAuto ? budget.maxUnavailable + budget.surge : '';
   return {
     ...{ report, doubt, absence },
@@ -133,7 +134,7 @@ function reportOf(snapshot: Snapshot, isAuto: boolean, absence: (Absence & Doubt
     },
     // It also counts the nodes that it has lost, or shares with another pool.
     ...{ total: nodes.length, away: budget.selected + budget.down, limit, limitLines: limitLines(report, limit) },
-    ...{ target: pool.spec.target ?? '', remarks: review.warnings },
+    ...{ target: pool.spec.target ?? '', remarks },
     cells: { AGENT: ({ node }) => (own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? '')) },
     nodeLine({ node }) {
       const found = own(byNode, node);

@@ -100,6 +100,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
   });
   const shown = new Set(nodes.map((node) => node.missingNode ?? node.node));
   const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));
+  const recorded = conducted.warnings.filter(({ code }) => recordedWarnings.includes(code));
   const poolStatus = weightOf(report.poolStatus) > weightOf(conducted.poolStatus) ? report.poolStatus : conducted.poolStatus;
   return {
     ...report,
@@ -108,7 +109,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
     failed: Math.max(report.failed, conducted.failed),
     isComplete: poolStatus.state === 'done',
     ...(conducted.checks && { checks: conducted.checks }),
-    warnings: [...report.warnings, ...conducted.warnings.filter(({ code }) => recordedWarnings.includes(code))],
+    warnings: [...report.warnings, ...recorded.filter(({ detail }) => !report.warnings.some((each) => each.detail === detail))],
     nodes: [...nodes, ...lost],
   };
 }
@@ -118,7 +119,7 @@ const weightOf = ({ state, needsPerson }: PoolStatus): number =>
   ['done', 'held', 'waiting', 'rolling', 'stopped'].indexOf(needsPerson === undefined ? state : 'stopped');
 
 /** What only the conductor's Lease shows. */
-const recordedWarnings = ['SET_ASIDE', 'KEY_IGNORED', 'FITS_NO_WINDOW'];
+const recordedWarnings = ['SET_ASIDE', 'KEY_IGNORED', 'FITS_NO_WINDOW', 'DELETES_PROTECTED_PODS'];
 const recordedReasons = [
   'NODE_WORSE',
   'NODE_LOST',

@@ -35,7 +35,7 @@ const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 
  *
  * @throws TypeError if a field of the snapshot is missing, or the time is invalid
  * @example
- * const review = reviewInPlacePool(pool, { pools, nodes });
+ * const review = judgeInPlacePool(pool, { pools, nodes });
  * const { status, decisions } = planInPlacePool({ pool, pools, nodes, pods, budgets, review }, new Date());
  */
 export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Date): InPlacePoolPlan {

@@ -105,7 +105,7 @@ export interface InPlacePoolSnapshot extends Pick<
   readonly pools: readonly InPlacePool[];
   /** Every node of the cluster. */
   readonly nodes: readonly Input<Node>[];
-  /** What `reviewInPlacePool` of the validation package returns for the pool and these nodes. */
+  /** What `judgeInPlacePool` of the admission-handlers package returns for the pool and these nodes. */
   readonly review: {
     /** With any of these, no node starts. */
     readonly errors: readonly { readonly field: string; readonly detail: string }[];

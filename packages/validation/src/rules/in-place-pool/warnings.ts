@@ -97,11 +97,6 @@ const commandWarnings = (spec: InPlacePoolSpec): readonly string[] => [
   ),
 ];
 
-const unusedLimits = ({ orchestrationType, policy }: InPlacePoolSpec): readonly string[] =>
-  ['maxUnavailable', 'canary']
-    .filter((key) => orchestrationType === 'Manual' && policy?.[key] !== undefined)
-    .map((key) => `spec.policy.${key}: does not hold back the nodes that you select; use manualMaximumParallel`);
-
 /** Without nodes, as in a file that has only pools, the selector has to tell. */
 const hasControlPlane = (pool: InPlacePool, nodes: readonly Node[]): boolean =>
   neededLabels(pool.spec.nodeSelector).includes(marks.controlPlane) ||
@@ -168,6 +163,5 @@ export function poolWarnings(state: InPlacePoolState, nodes: readonly Node[], kn
     ...workersFirst(state, nodes),
     ...commandWarnings(pool.spec),
     ...callWarnings(pool.spec),
-    ...unusedLimits(pool.spec),
   ];
 }
