@@ -113,3 +113,12 @@ export function policyWarnings(
   const inManualPool = [...ignored.filter(({ key }) => key !== 'manualMaximumParallel'), ...ignoredKeys(policy, 'by-hand')];
   return [...deletionWarnings(policy), ...unused(inManualPool)];
 }
+
+/** Without what `resolvePolicy` derives, which a stored policy may not contain. A default drain timeout would read as one that was set. */
+export function statedEntries(policy: object): readonly [string, unknown][] {
+  function isDerived(key: string): boolean {
+    if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false) return true;
+    return key === 'isDrainTimeoutStated' || (key.endsWith('Milliseconds') && Boolean(Reflect.get(policy, key.slice(0, -12))));
+  }
+  return Object.entries(policy).filter(([key, value]) => value !== undefined && !isDerived(key));
+}

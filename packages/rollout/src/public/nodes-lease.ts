@@ -6,7 +6,7 @@ import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { groupBy, nameOf, parseJson } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
 import { checkPolicyInUse } from '../policy/check.js';
-import type { CanonicalPolicy, PoolPolicy } from '../policy/policy.js';
+import { type CanonicalPolicy, type PoolPolicy, statedEntries } from '../policy/policy.js';
 import type { Gate } from '../core/gate.js';
 import { setAsideKinds } from '../core/record/set-aside.js';
 
@@ -55,14 +55,8 @@ function looksUpdated(node: Node, target: string): boolean {
   return phase === 'Idle' || (phase === 'Succeeded' && node.metadata?.annotations?.[marks.reachedTarget] === target);
 }
 
-/** Without what `resolvePolicy` derives, which a stated policy may not contain. JSON drops a comparator. */
-function statedPolicy(policy: PoolPolicy): object {
-  function isDerived(key: string): boolean {
-    if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false) return true;
-    return key === 'isDrainTimeoutStated' || (key.endsWith('Milliseconds') && Boolean(Reflect.get(policy, key.slice(0, -12))));
-  }
-  return Object.fromEntries(Object.entries(withoutDefinitions(policy)).filter(([key]) => !isDerived(key)));
-}
+/** JSON drops a comparator. */
+const statedPolicy = (policy: PoolPolicy): object => Object.fromEntries(statedEntries(withoutDefinitions(policy)));
 
 /**
  * The label and annotation with which a Lease describes a pool under `planNodes`, so that `kubectl inplace` shows it. `runNodeRollout`

@@ -1,4 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
+import { splitPolicy } from '../../src/drivers/conductor/record-additions.js';
 import type { PoolPolicy } from '../../src/index.js';
 import { describeNodesLease } from '../../src/nodes.js';
 import { policyWarnings, resolvePolicy } from '../../src/policy.js';
@@ -31,6 +32,6 @@ it('a pool that drains no pod deletes none', () => {
 
 it('a Lease does not turn a resolved default into a stated timeout', () => {
   const pool = { labels: {}, target: 'v2', nodes: [], policy: resolvePolicy({}), options: {}, refusals: new Map() };
-  const stored = JSON.stringify(describeNodesLease(undefined, pool));
+  const stored = JSON.stringify([describeNodesLease(undefined, pool), splitPolicy(pool.policy)]);
   expect([stored.includes('updateTimeout'), stored.includes('drainTimeout')]).toEqual([true, false]);
 });

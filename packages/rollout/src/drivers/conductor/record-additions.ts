@@ -1,7 +1,7 @@
 // What later releases have added to the Lease's record is stored where the first conductors leave it alone.
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
-import type { CanonicalPolicy, PoolPolicy } from '../../policy/policy.js';
+import { type CanonicalPolicy, type PoolPolicy, statedEntries } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../core/record/progress.js';
 
 /**
@@ -17,13 +17,6 @@ const firstKeys: ReadonlySet<string> = new Set(
 
 const isFirst = ([key, value]: readonly [string, unknown]): boolean =>
   firstKeys.has(key) && !(key === 'drainDespiteImpossibleBudgets' && Array.isArray(value));
-
-/** Without what `resolvePolicy` derives, which a stated policy may not contain. */
-const statedEntries = (policy: object): readonly [string, unknown][] =>
-  Object.entries(policy).filter(
-    ([key, value]) =>
-      value !== undefined && key !== 'isDrainTimeoutStated' && !(key.endsWith('Milliseconds') && Reflect.get(policy, key.slice(0, -12))),
-  );
 
 export function splitPolicy(policy: PoolPolicy | undefined): { readonly policy?: object; readonly morePolicy?: object } {
   if (policy === undefined) return {};
