@@ -35,7 +35,12 @@ export function judgeInPlacePool(
   const errors = [...review.errors, ...review.versionErrors];
   if (!old || errors.length === 0) return { ...review, newErrors: errors };
 
-  const kept = keptErrors(errors, pool, old, reviewWithPolicy(old, surroundings));
+  // Nodes come and go, and one with another version must not keep the pool's other fields from being changed.
+  const keepsVersion = pool?.spec?.kubernetesVersion === old.spec?.kubernetesVersion;
+  const kept = [
+    ...keptErrors(review.errors, pool, old, reviewWithPolicy(old, surroundings)),
+    ...(keepsVersion ? review.versionErrors : []),
+  ];
   return {
     ...review,
     newErrors: errors.filter((error) => !kept.includes(error)),
@@ -75,15 +80,21 @@ const decisiveRules = ['STRUCTURE-01', 'V-POOL-01'];
 
 /** The errors that the stored pool has too. Each stored error excuses only one, so a copy of a bad entry is new. */
 function keptErrors(errors: readonly FieldError[], pool: unknown, old: unknown, before: InPlacePoolReview): readonly FieldError[] {
-  const stored = [...before.errors, ...before.versionErrors].map((error) => identityOf(error, old));
-  const mayHideErrors = before.errors.some(({ rule }) => decisiveRules.includes(rule));
+  const stored = before.errors.map((error) => identityOf(error, old));
+  const hiding = before.errors.filter(({ rule }) => decisiveRules.includes(rule));
+  const onlyMends = hiding.length > 0 && sameContent(specBeside(pool, hiding), specBeside(old, hiding));
   return errors.filter((error) => {
     const index = stored.indexOf(identityOf(error, pool));
     if (index >= 0) stored.splice(index, 1);
-    const wasHidden =
-      mayHideErrors && error.rule !== 'POLICY_INVALID' && sameContent(valueAt(pool, error.field), valueAt(old, error.field));
+    const wasHidden = onlyMends && error.rule !== 'POLICY_INVALID' && sameContent(valueAt(pool, error.field), valueAt(old, error.field));
     return index >= 0 || wasHidden;
   });
+}
+
+/** The fields of the spec that none of these errors is about. */
+function specBeside(pool: unknown, errors: readonly FieldError[]): object {
+  const named = ['paused', ...errors.map(({ field }) => field.split(/[.[]/)[1])];
+  return Object.fromEntries(Object.entries(valueAt(pool, 'spec') ?? {}).filter(([key]) => !named.includes(key)));
 }
 
 /** An error stays the same when its entry moves in a list, or the list or object that it is about is edited. Another bad value is new. */

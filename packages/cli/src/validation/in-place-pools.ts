@@ -35,7 +35,8 @@ export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean, 
 function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, gap }: PoolSurroundings, commands: Commands): Checked {
   const pool = object as unknown as InPlacePool;
   const { errors, newErrors, warnings } = judgeInPlacePool(pool, { pools, nodes, old: old as InPlacePool | undefined });
-  if (errors.length > 0) return { depth: 'rules', errors: newErrors, warnings };
+  const note = newErrors.length === 0 ? 'the change adds no error, but the pool stays invalid and is not rolled out' : undefined;
+  if (errors.length > 0) return { depth: 'rules', errors: newErrors, warnings, note };
   const gaps = [pool.spec.kubernetesVersion && gap, namesSecret(pool) && withoutNamespace].filter(Boolean);
   return {
     depth: 'rules',

@@ -147,6 +147,7 @@ it.each<[string, Spec, Spec, readonly string[]]>([
     { policy: { checks: [slow, { ...slow, name: 'b' }] } },
     ['spec.policy.checks[1].timeout'],
   ],
+  ['mending one error and making another', { interval: 'often' }, { reboot: 'Never' }, ['spec.apply']],
   ['a second error', { reboot: 'Never' }, { reboot: 'Never', policy: { timeZone } }, ['spec.policy.timeZone']],
   ['an error in an unchanged field', { policy: { soak: '1h' } }, { policy: { soak: '1h', canary: 0 } }, ['spec.policy.soak']],
   ['another bad value', { policy: { canary: 101 } }, { policy: { canary: 102 } }, ['spec.policy.canary']],
