@@ -141,6 +141,11 @@ describe('after the next update', () => {
       { kubernetes: { ...expiring, '1.34.2': {} }, pool: { kubernetes: { version: '1.33.1' } } },
       [['1.34.2', '2027-03-31', true]],
     ],
+    [
+      'no drain without nodes',
+      { kubernetes: { ...expiring, '1.34.2': {} }, pool: { minimum: 0, maximum: 0 } },
+      [['1.34.2', '2027-03-31', undefined]],
+    ],
     ['the failure that follows a patch', { kubernetes: expiring }, [[undefined, '2027-03-31', undefined]]],
     ['nothing if the patch never expires', { kubernetes: { '1.33.4': {}, '1.34.2': {} } }, undefined],
     ['nothing after a minor', { kubernetes: { '1.33.1': expired, '1.34.2': inMarch, '1.35.0': {} } }, undefined],

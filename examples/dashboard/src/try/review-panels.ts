@@ -73,7 +73,8 @@ const step = ({ kubernetes, image, expired, controlPlane }: UpdateStep): VNode =
 
 function poolPath({ pool, possible, steps, reasons }: PoolPath): VNode[] {
   const title = (text: string): VNode => h('p', [h('strong', pool), ` ${text}`]);
-  if (!possible) return [title('cannot reach these versions in place:'), ...reasons.map((each) => hint(describeError(each)))];
+  if (!possible)
+    return [title('cannot reach these versions in place, as the current Shoot is:'), ...reasons.map((each) => hint(describeError(each)))];
   return [
     title(steps.length === 1 ? 'needs one update:' : `needs ${steps.length} updates, one after the other:`),
     h('ol', steps.map(step)),

@@ -82,10 +82,16 @@ function pathsOf(
   if (!old || !cloudProfile) return 'To see a path, fill in the current Shoot and its CloudProfile.';
   if (hasTooManyVersions(cloudProfile))
     return `The CloudProfile has more than ${maxVersions} versions of Kubernetes or of one image. Use kubectl inplace path instead.`;
+  const inPlace = (old.spec?.provider?.workers ?? []).filter((pool) => isInPlace(pool?.updateStrategy));
+  const moves = inPlace.map((pool) =>
+    JSON.stringify([effectiveKubernetesVersion(old, pool), pool.machine?.image, inPlaceVersions(shoot, pool.name)]),
+  );
+  // Planned one by one, each would find the old image of the others in its way.
+  const moveTogether = new Set(moves).size === 1;
   return pools.flatMap(({ pool }) => {
     const target = inPlaceVersions(shoot, pool);
     if (!target || !inPlaceVersions(old, pool)) return [];
-    const path = planUpdatePath({ shoot: old, pool, target, cloudProfile, now: now.toISOString() });
+    const path = planUpdatePath({ shoot: old, ...(!moveTogether && { pool }), target, cloudProfile, now: now.toISOString() });
     if (path.steps.length === 0) return [];
     // A path changes only this pool's versions. The changed Shoot may also remove what is in their way.
     const direct = { possible: true, steps: path.steps.slice(-1), reasons: [] };

@@ -136,7 +136,7 @@ function blocksOf({ versions: all, shoot }: Forecast): readonly Block[] {
       ...new Set(stuck),
     ]),
     ...section(
-      'These pools cannot reach any newer image in place. Ask for one that fits in the CloudProfile, or replace the pool:',
+      'As they are, these pools cannot reach a newer image in place. The command path shows whether other steps lead there:',
       stranded,
     ),
     ...section(

@@ -79,7 +79,10 @@ function poolVersions(shoot: Shoot, name: string | undefined): Start['current'] 
     const [kubernetes, { name: image, version } = noImage] = [effectiveKubernetesVersion(shoot, pool), pool.machine?.image];
     return { ...(kubernetes && { kubernetes }), ...(image && version && { image: { name: image, version } }) };
   });
-  if (versions[0] !== undefined && new Set(versions.map((each) => JSON.stringify(each))).size === 1) return versions[0];
+  const distinct = new Set(
+    pools.map((pool) => [effectiveKubernetesVersion(shoot, pool), pool.machine?.image?.name, pool.machine?.image?.version].join()),
+  );
+  if (versions[0] !== undefined && distinct.size === 1) return versions[0];
   const names = workers.map((pool) => pool.name);
   const help = names.length === 0 ? 'use --from instead of -f' : `choose one with --pool: ${names.join(', ')}`;
   if (name !== undefined)
@@ -101,7 +104,7 @@ function blocksOf({ possible, steps, reasons }: UpdatePath, asked: Partial<PoolV
   const remarks = [
     ...(unasked === undefined
       ? []
-      : [`The target cannot be reached without updating ${unasked === 'image' ? 'the image' : 'Kubernetes'} too.`]),
+      : [`The target cannot be reached without changing ${unasked === 'image' ? 'the image' : 'Kubernetes'} too.`]),
     ...steps.flatMap(({ controlPlane }, index) =>
       controlPlane === undefined ? [] : `Step ${index + 1} needs the control plane at ${controlPlane}: also set spec.kubernetes.version.`,
     ),

@@ -262,7 +262,7 @@ describe('next', () => {
         'POOL              COMPONENT    VERSION   NEXT     WHEN                                  BECAUSE',
         '(control plane)   kubernetes   1.33.4    <none>   <none>                                no update is due',
         'a                 kubernetes   1.33.4    <none>   <none>                                no update is due',
-        'a                 os           10.1.0    11.0.0   2026-11-30 22:00 to 23:00 UTC+01:00   automatic update',
+        'a                 os           10.1.0    11.0.0   2026-11-30 22:00 to 23:00 UTC+01:00   automatic update; drains the nodes',
       ),
     });
   });

@@ -15,7 +15,7 @@ describe('path', () => {
         '1      1.32.4       gardenlinux:1592.2.0   kubernetes,image   true',
         '2      1.33.1       gardenlinux:1592.2.0   kubernetes         true',
       ),
-      stderr: '',
+      stderr: expect.stringContaining('no Shoot was given, so these were not checked'),
     });
   });
 
@@ -93,6 +93,7 @@ describe('path', () => {
       possible: true,
       steps: [{ kubernetes: '1.32.4', image: { name: 'gardenlinux', version: '1443.8.0' }, changes: ['kubernetes'], rulesBroken: [] }],
       reasons: [],
+      warnings: [expect.stringContaining('no Shoot')],
     });
   });
 
@@ -120,7 +121,7 @@ describe('path', () => {
       withFixtures(['path', '--cloudprofile', '-', '--from', '1.31.8,os:1.0.0', '--to', '1.32.4,os:1.0.0'], { stdin });
     const versions =
       '{kubernetes: {versions: [{version: 1.32.4}]}, machineImages: [{name: os, versions: [{version: 1.0.0, inPlaceUpdates: {supported: true}}]}]}';
-    expect(await ask(profile(`status:\n  cloudProfileSpec: ${versions}\n`))).toMatchObject({ code: 0, stderr: '' });
+    expect(await ask(profile(`status:\n  cloudProfileSpec: ${versions}\n`))).toMatchObject({ code: 0 });
     expect((await ask(profile(''))).stderr).toContain('the NamespacedCloudProfile has no status.cloudProfileSpec yet (STRUCTURE)');
   });
 });

@@ -145,7 +145,7 @@ export function versionChoices(
   request: {
     /** The stored Shoot or, with `old`, the form's draft. Undefined while it loads, which gives a `problem`. */
     readonly shoot: unknown;
-    /** The stored Shoot, if `shoot` is a draft. Default: `shoot`. */
+    /** The stored Shoot, if `shoot` is a draft. Default: `shoot`, so pass no draft until this has loaded. */
     readonly old?: unknown;
     /** The name of the pool. */
     readonly pool: string;
@@ -156,6 +156,9 @@ export function versionChoices(
 ): VersionChoices {
   requireOptions('versionChoices', request, ['pool'], ['shoot', 'cloudProfile']);
   if (typeof request.pool !== 'string') throw new TypeError('versionChoices: "pool" must be the name of a pool');
+  // The draft would pass for the stored Shoot. A component's other props may be among the keys, so only clear slips are refused.
+  const slip = 'old' in request ? undefined : Object.keys(request).find((key) => /^(old|stored|previous)(Shoot|Object)?$/.test(key));
+  if (slip !== undefined) throw new TypeError(`versionChoices: unknown key "${slip}": did you mean "old"?`);
   const { vocabulary } = checkOptions(options);
   const old = toPlain(request.old) ?? undefined;
   const shoot = toPlain(request.shoot);

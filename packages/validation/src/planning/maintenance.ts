@@ -96,7 +96,7 @@ export function nextMaintenance(request: {
       const version = versions[index]!;
       const last = courses[index]!.at(-1);
       if (choice === undefined || isTold(version, index) || (last && last.to === choice.to)) continue;
-      const drains = version.pool !== undefined && isBeyondPatch(version, choice.to);
+      const drains = hasNodes(stored, version) && isBeyondPatch(version, choice.to);
       courses[index]!.push({ ...choice, window: { begin: format(begin), end: format(end) }, blockedBy, ...(drains && { drains }) });
     }
     const hasMoved = moves && blockedBy.length === 0;
@@ -115,6 +115,11 @@ export function nextMaintenance(request: {
   });
 }
 
+function hasNodes({ spec, poolsByName }: ShootView, { pool }: MaintainedVersion): boolean {
+  if (pool === undefined || memberAt(spec, 'hibernation', 'enabled') === true) return false;
+  return memberAt(poolsByName.get(pool)?.worker, 'maximum') !== 0;
+}
+
 const isBeyondPatch = ({ image, version }: MaintainedVersion, to: string | undefined): boolean =>
   to !== undefined && (image !== undefined || minorOf(to) !== minorOf(version));
 
@@ -127,7 +132,8 @@ function unreachableImage(shoot: ShootView, pool: Pool, cloudProfile: CloudProfi
     .filter((offer) => offer.image === name && holds(comparisonResult(offer.version, '>', current)))
     .filter((offer) => !['preview', 'unavailable'].includes(stageOf(offer, time)))
     .sort((a, b) => order(a.version, b.version));
-  const nearest = newer.find((offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64')) ?? newer[0];
+  const usable = newer.filter((offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'));
+  const nearest = usable.find((offer) => isReachableFrom(offer, current)) ?? usable[0] ?? newer[0];
   if (nearest === undefined || newer.some((offer) => fits(offer, pool, types))) return undefined;
   const { version } = nearest;
   const reasons = refusals(shoot.object, withImage(shoot, pool, name, version).object, cloudProfile, time);

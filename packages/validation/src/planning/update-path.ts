@@ -2,7 +2,7 @@ import { requireTime, toPlain, type CloudProfile, type Input, type Shoot } from 
 import { completeVersion } from '../defaulting/kubernetes-versions.js';
 import { isUsableInPlace, readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
 import { isMembers, membersOf, settingsOf, textsOf } from '../model/input.js';
-import { beginsWith, highestVersion, order, prefixOf } from '../model/versions.js';
+import { beginsWith, highestVersion, order, prefixOf, stageOf } from '../model/versions.js';
 import { fieldPath } from '../rule.js';
 import { costsOf, type Axes } from './path-costs.js';
 import { barePool, shootPools, type PathPools } from './path-pools.js';
@@ -116,15 +116,23 @@ function versionsOf(given: unknown, end: 'current' | 'target', catalog: ImageCat
 
 const isShort = (version: string): boolean => /^\d{1,15}(\.\d{1,15})?$/.test(version);
 
-/** Where the server would choose none, such as among previews, the highest version with that beginning stands in. */
-function completedImage(image: Image, pools: PathPools, { versions }: ImageCatalog): Image {
+/** The server's choice, unless that is of no use to the pool. Then the highest version with that beginning stands in. */
+function completedImage(image: Image, pools: PathPools, { versions }: ImageCatalog, now: number | undefined): Image {
   const prefix = prefixOf(image.version);
-  if (typeof prefix === 'string' || !isShort(image.version) || isSameImage(image, pools.current.image)) return image;
+  const current = pools.current.image;
+  const offers = versions.filter((offer) => offer.image === image.name);
+  const isComplete = isSameImage(image, current) || offers.some(({ version }) => version === image.version);
+  if (typeof prefix === 'string' || !isShort(image.version) || isComplete) return image;
+  const isUseful = ({ version }: Pick<Image, 'version'>): boolean =>
+    order(version, current.version) > 0 && !pools.refusesImage({ ...image, version });
   const chosen = pools.complete(image);
-  if (chosen.ok) return { ...image, version: chosen.version };
-  const fitting = versions.filter((offer) => offer.image === image.name && beginsWith(offer.version, prefix));
-  const usable = fitting.filter((offer) => isUsableInPlace(offer) && !pools.refusesImage({ ...image, version: offer.version }));
-  return { ...image, version: highestVersion(usable) ?? highestVersion(fitting) ?? image.version };
+  if (chosen.ok && isUseful(chosen)) return { ...image, version: chosen.version };
+  const fitting = offers.filter(({ version }) => beginsWith(version, prefix));
+  const useful = fitting.filter((offer) => (!pools.isInPlace || isUsableInPlace(offer)) && isUseful(offer));
+  const released = useful.filter((offer) => !['preview', 'unavailable'].includes(stageOf(offer, now)));
+  const running = image.name === current.name && beginsWith(current.version, prefix) ? [current] : [];
+  const best = [released, running, useful, chosen.ok ? [chosen] : fitting].find(({ length }) => length > 0);
+  return { ...image, version: highestVersion(best ?? []) ?? image.version };
 }
 
 function completedKubernetes(version: string, { current }: PathPools, { kubernetes }: ImageCatalog, now: number | undefined): string {
@@ -135,7 +143,7 @@ function completedKubernetes(version: string, { current }: PathPools, { kubernet
 /**
  * Finds the shortest sequence of in-place updates from one pair of Kubernetes and image versions to another. One step may change both.
  * Among equally short paths, the one that reaches newer versions sooner wins. Pass the stored Shoot, and every step is one that
- * `judgeShoot` accepts. A target such as `1.35` is completed as the server completes it.
+ * `judgeShoot` accepts. A target such as `1.35` is completed as the server completes it, unless the pool cannot use that version.
  *
  * A preview version is used only as the target, and a version that is not yet available is never used. Expired versions are avoided
  * even if that makes the path longer; unavoidable ones are listed in `expired`. If no path is allowed, returns the one that comes
@@ -158,6 +166,7 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
 
   function readPools(): PathPools {
     if (given.shoot) {
+      if (asked.image?.version === '') throw missing('target.image.version');
       const now = new Date(requireTime(given.now, 'planUpdatePath: now'));
       const objects = { shoot: toPlain<Shoot>(given.shoot), cloudProfile: toPlain<CloudProfile>(request.cloudProfile) };
       return shootPools({ ...objects, pool: given.pool, now, current }, catalog);
@@ -171,7 +180,7 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const { kubernetes, image } = { ...pools.current, ...asked };
   const target = {
     kubernetes: completedKubernetes(kubernetes, pools, catalog, settings.now),
-    image: completedImage(image, pools, catalog),
+    image: completedImage(image, pools, catalog, settings.now),
   };
   const context = { target, catalog, now: settings.now, apiServers: textsOf(given.apiServers) };
   const open = (['kubernetes', 'image'] as const).find((part) => asked[part] === undefined);

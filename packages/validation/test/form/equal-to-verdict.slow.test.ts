@@ -105,6 +105,11 @@ describe('the choices of a form', () => {
     expect(allowedChoices).toBeGreaterThan(500);
   });
 
+  it('refuse another name for the stored Shoot', () => {
+    const request = { oldShoot: {}, shoot: {}, pool: 'a', cloudProfile: {} };
+    expect(() => versionChoices(request, { now: new Date(0) })).toThrow('did you mean "old"');
+  });
+
   it('show your own rules the same update as judgeShoot does', () => {
     const property = fc.property(storedCases, (given) => {
       const seen: ShootUpdate[] = [];

@@ -66,3 +66,19 @@ describe('a short image version', () => {
     expect(told(plan(shootOf('1.34.2', [old]), os('2.1'), twins(more)))).toEqual(['1.34.2 2.1.0-inplace']);
   });
 });
+
+describe('the beginning of the version that a pool runs', () => {
+  const expired = imageOf('2.0.0', '1.0.0', { expirationDate: '2026-01-01T00:00:00Z' });
+
+  it.each([
+    [
+      'leads forward where the server would go back',
+      [expired, imageOf('2.2.0', '1.0.0', { classification: 'deprecated' })],
+      ['1.34.2 2.2.0'],
+    ],
+    ['does not lead to its twin', [imageOf('2.1.0', '1.0.0')], []],
+    ['does not lead to a preview', [imageOf('2.2.0', '1.0.0', { classification: 'preview' })], []],
+  ])('%s', (_, images, expected) => {
+    expect(told(plan(shootOf('1.34.2', [poolOf('a', '2.1.0-inplace')]), os('2'), profileOf(...images)))).toEqual(expected);
+  });
+});

@@ -39,7 +39,7 @@ describe('the form', () => {
       {
         version: '1.3.0',
         updates: 0,
-        hint: 'image version 1.3.0 cannot be reached in place from 1.0.0: it does not support in-place updates',
+        hint: 'version 1.3.0 cannot be reached in place from 1.0.0: it does not support in-place updates',
       },
     ]);
   });

@@ -48,7 +48,7 @@ function mayKeepValue({ item, before = '', after = '' }: Trigger): boolean {
 
 const detail =
   "the pool's hash changes, but the values on the nodes do not. gardener-node-agent never reports such an update, so it times out " +
-  'after the drain and the pool stays locked. Keep the old value, or combine the change with a real update';
+  'after the drain and the pool stays locked. Write out the old value, even if it was inherited, or combine the change with a real update';
 
 /** A note for each trigger of an in-place update, if none of them changes a value on the nodes. @internal */
 export function sameValueNotes(
