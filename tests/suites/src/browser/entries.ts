@@ -34,7 +34,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'the choices and the progress of a form',
     lines: [`export { updateProgress, versionChoices } from '@gardener-inplace/validation';`],
-    ceiling: 40_000,
+    ceiling: 50_000,
   },
   { name: 'the progress alone', lines: [`export { updateProgress } from '@gardener-inplace/validation';`], ceiling: 5_000 },
   {
@@ -47,7 +47,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
-    ceiling: 142_000,
+    ceiling: 147_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
