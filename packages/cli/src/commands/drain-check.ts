@@ -43,7 +43,6 @@ export async function execute(call: Call): Promise<number> {
   const found = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
     drainRisks(call, loaded.objects, namesOf(group), group[0].policy, (note) => notes.add(note)),
   );
-  if (call.flags.filename !== undefined) notes.add('not considered: pods and nodes that are not in the files');
   // A job can span nodes with different timeouts.
   const risks = grouped(found, ({ pod, job, detail }) => `${job ? pod.split('/')[0] : pod} ${detail}`).map(([first]) => first);
   const checked = new Set(namesOf(targets));

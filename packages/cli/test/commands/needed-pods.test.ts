@@ -77,7 +77,7 @@ describe('in a pool', () => {
       await landscape.inplace(...command.split(' ')),
       await runCommand([...command.split(' '), '-f', '-'], { stdin: dump }),
     ];
-    expect([live.code, live.stdout]).toEqual([saved.code, saved.stdout.replace(/.*not in the files\n/, '')]);
+    expect([live.code, live.stdout]).toEqual([saved.code, saved.stdout]);
     expect(live.stdout).toContain(finding);
   });
 

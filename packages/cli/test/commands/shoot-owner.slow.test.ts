@@ -145,13 +145,16 @@ describe('with nodes alone', () => {
   });
 
   it('drain-check gives kind, reason and cure, and fails on request', async () => {
-    expect(await shoot.inplace('drain-check', 'gpu', '--fail-on', 'disrupts')).toMatchObject({
+    const { code, stdout } = await shoot.inplace('drain-check', 'gpu', '--fail-on', 'disrupts');
+    expect({ code, stdout: stdout.replace(/autoscaler.*/, 'autoscaler') }).toEqual({
       code: 1,
       stdout: lines(
         'BARE_POD: disrupts the workload',
         '  lab/notebook on gpu-3 has no controller, so it is not recreated after eviction',
         '  help: save its work, or run it from a Deployment, StatefulSet or Job',
         '',
+        'note: not considered: the size of 4 nodes without a readable status.allocatable',
+        'note: not considered: an autoscaler',
         'Checked 3 nodes. 1 pod on 1 node affected.',
       ),
     });

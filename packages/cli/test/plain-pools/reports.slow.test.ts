@@ -150,5 +150,5 @@ it.each(['status', 'plan'])('%s names the missing right to InPlacePools', async 
 it('drain-check says that it has left out the pods that stay', async () => {
   const pool = plainPool('workers', { policy: { drainPodSelector: 'none' } });
   const { stdout } = await fromFiles('drain-check workers', [pool, plainNode('w2', pool, 'outdated'), pod]);
-  expect(stdout).toMatch(/^Checked 1 node\. No problems found[^]*leaves 1 of 1 pod in place/);
+  expect(stdout).toMatch(/^Checked 1 node\. No problems found[^]*leaves 1 of 1 pod in place/m);
 });

@@ -48,7 +48,7 @@ export interface ConductorOptions {
   readonly onWatching?: ((checks: { readonly live: Check; readonly ready: Check }) => void) | undefined;
   /**
    * Awaited before the first write, for example to ask for confirmation. A KubeError is retried; any other rejection ends the conductor.
-   * `objectsOf` returns what `checkDrain` needs for some nodes.
+   * `objectsOf` returns what `checkDrain` needs for some nodes, except to look for room.
    */
   readonly onStart?: ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => Promise<void> | void) | undefined;
   /** Called before the writes of each plan, with the same arguments as `onStart`. */

@@ -3,7 +3,7 @@ import { type Condition, type LabelSelector, marks, type Node, type Pod, type Ta
 import { matches } from '@gardener-inplace/api/helpers';
 import { poolNodeOf } from '../node/pool-node.js';
 import { startingTaint } from '../node/taints.js';
-import { findCondition, lazy, nameOf, podName } from '../objects/helpers.js';
+import { findCondition, lazy, nameOf } from '../objects/helpers.js';
 import { cordonTaint, tolerates } from './pods.js';
 
 type Requirements = NonNullable<LabelSelector['matchExpressions']>;
@@ -44,14 +44,7 @@ export function isSelectedBy(pod: Pod, node: Node): boolean {
 export const toleratesAll = ({ spec }: Pod, taints: readonly Taint[]): boolean =>
   taints.every((taint) => spec?.tolerations?.some((each) => tolerates(each, taint)));
 
-/** Says that a pod has no node, with the scheduler's reason if that is known. A controller's cache does not keep it. */
-export function unplacedText(pod: Pod): string {
-  const message = schedulingFailure(pod)?.message?.replace(/\.? preemption: .*/s, '');
-  return `pod ${podName(pod)} has no node${message ? ` (the scheduler says: ${message.slice(0, longestQuote)})` : ' yet'}`;
-}
-
-const longestQuote = 500;
-
+/** The scheduler's word on a pod that has no node. A controller's cache does not keep it. */
 export const schedulingFailure = (pod: Pod): Condition | undefined => (pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled'));
 
 /** The taints that keep pods off, without those that end with a running update. */

@@ -9,7 +9,7 @@ import { isAttachable } from './volumes.js';
 
 /**
  * Reduces a pod to the fields that `planPool` reads, for a cache. The plan is the same as with the whole pod. `explain` and `checkDrain`
- * read more, such as local volumes, and a blocker no longer quotes the scheduler.
+ * read more, such as local volumes.
  *
  * @example pods.set(key, readObject('Pod', trimPod(pod)));
  */

@@ -169,7 +169,7 @@ describe.each(draining)('%s', (kind) => {
       status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', message }] },
     };
     Object.assign(pool, { pods: [...pool.pods, pending], budgets: [budget(2, 1)] }).after(1);
-    expect(pool.said()).toContain('pod apps/web3 has no node (the scheduler says: 0/2 nodes are available: 1 Insufficient cpu)');
+    expect(pool.said()).toMatch(/web3.*the scheduler says: 0.2 nodes are available: 1 Insufficient cpu;/);
   });
 
   it('does not begin while a budget waits for a pod that has no node', () => {

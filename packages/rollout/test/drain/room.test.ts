@@ -73,6 +73,15 @@ function check(given: Given) {
 
 const elsewhere = { metadata: { namespace: 'other' } };
 const fillers = (traits?: Pod) => ({ web: cpus('1'), others: replicas('db', 'bc', cpus('2'), traits) });
+const withUnready = (reason: string): Given => ({
+  web: cpus('2'),
+  others: replicas(
+    'web',
+    'b',
+    {},
+    { metadata: { name: 'late' }, status: { phase: 'Pending', containerStatuses: [{ state: { waiting: { reason } } }] } },
+  ),
+});
 const onlyC = { on: 'aabb', web: cpus('2') };
 
 describe('the room for the pods of a drain', () => {
@@ -81,6 +90,13 @@ describe('the room for the pods of a drain', () => {
     ['a budget that needs a replacement', 'cpu', { web: cpus('2') }, { maxUnavailable: 2 }],
     ['room for too few replacements', 'cpu', { on: 'aaabbbbccc', web: cpus('1') }, { on: 'aaabbbccc' }],
     ['a replacement that is Pending already', 'cpu', { on: 'a bbcc', web: cpus('2') }, { on: 'a bbc' }],
+    [
+      'a budget whose other pod crashes',
+      'cpu',
+      { ...withUnready('CrashLoopBackOff'), maxUnavailable: 2 },
+      withUnready('ContainerCreating'),
+    ],
+    ['a budget whose other pod is starting', 'cpu', withUnready('ContainerCreating'), { maxUnavailable: 2 }],
     ['GPUs', 'too little nvidia.com/gpu', { web: gpu }, { on: 'aabbc' }],
     [
       'an init container',

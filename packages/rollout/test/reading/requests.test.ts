@@ -83,7 +83,11 @@ describe('the reasons of a pool need', () => {
   });
 });
 
-describe.each(['reports', 'drains'] as const)('%s about a node need its pods, and', (about) => {
+it('a drain check needs all pods, even for one node', async () => {
+  expect(await listsFor({ about: 'drains', subject: 'n1' })).toEqual(['all']);
+});
+
+describe('reports about a node need its pods, and', () => {
   it.each<[string, World, string[]]>([
     ['one replica elsewhere', { pods: [web('n1'), web('n2'), web('n3')] }, [`${elsewhere} limit 1`]],
     [
@@ -99,7 +103,7 @@ describe.each(['reports', 'drains'] as const)('%s about a node need its pods, an
     ],
     ['no other waiting node while its own pods can go', { nodes: many(50) }, []],
   ])('%s', async (_, world, expected) => {
-    expect(await listsFor({ about, subject: 'n1' }, world)).toEqual(['spec.nodeName=n1', ...expected]);
+    expect(await listsFor({ about: 'reports', subject: 'n1' }, world)).toEqual(['spec.nodeName=n1', ...expected]);
   });
 });
 

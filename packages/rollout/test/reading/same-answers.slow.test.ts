@@ -1,10 +1,10 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { checkDrain, explain, explainNodePool, nodePools, type NodeReport, type PoolObjects, poolSnapshots } from '../../src/index.js';
+import { explain, explainNodePool, nodePools, type NodeReport, type PoolObjects, poolSnapshots } from '../../src/index.js';
 import { type PodQuestion, readNeededPods } from '../../src/reading.js';
 import { podServer } from './pod-server.js';
-import { isLongAfterUpdate, nodeNames, now, type World, worlds } from './worlds.js';
+import { isLongAfterUpdate, now, type World, worlds } from './worlds.js';
 
 function reportOf({ objects, policy }: World, pods: readonly Pod[]) {
   const all: PoolObjects = { ...objects, pods };
@@ -30,19 +30,11 @@ const answers = {
     { about: 'reports', subject: 'node-03' },
     (world: World, pods: readonly Pod[]) => reportOf(world, pods).nodes.find((each) => each.node === 'node-03'),
   ],
-  'the drain check of a node': [
-    { about: 'drains', subject: 'node-03' },
-    ({ objects }: World, pods: readonly Pod[]) => checkDrain({ ...objects, pods }, { nodeNames: ['node-03'] }),
-  ],
-  'the drain check of a pool': [
-    { about: 'drains', subject: 'gpu' },
-    ({ objects }: World, pods: readonly Pod[]) => checkDrain({ ...objects, pods }, { nodeNames }),
-  ],
 } as const satisfies Record<string, readonly [Omit<PodQuestion, 'now'>, unknown]>;
 
 describe('the pods that a question needs', () => {
   // Making a world costs as much as the questions, so each is asked all of them.
-  it('give the same reasons, reports and drain checks as all pods do', async () => {
+  it('give the same reasons and reports as all pods do', async () => {
     const numRuns = Number(process.env['RUNS'] ?? 220);
     const partial = new Map(Object.keys(answers).map((title) => [title, 0]));
     const property = fc.asyncProperty(worlds, async (world) => {

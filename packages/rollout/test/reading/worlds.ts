@@ -8,7 +8,7 @@ import { drive } from '../support/pool-driver.js';
 
 export const now = '2026-12-01T12:00:00Z';
 const size = 8;
-export const nodeNames = Array.from({ length: size }, (_, index) => `node-0${index + 1}`);
+const nodeNames = Array.from({ length: size }, (_, index) => `node-0${index + 1}`);
 const pool = labelledPool({ nodes: size, zones: 2 });
 const ready = { type: 'Ready', status: 'True' } as const;
 const inStep = (reason: string, lastTransitionTime: string) => ({

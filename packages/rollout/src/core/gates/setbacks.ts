@@ -5,7 +5,7 @@ import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-st
 import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { isFailing } from '../../drain/force.js';
-import { lastingTaints, unplacedText } from '../../drain/placement.js';
+import { lastingTaints } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -23,12 +23,9 @@ export interface StuckPod {
 }
 
 /** Names a pod of a used-up budget that the scheduler has not placed, as a clause to add to the refusal. Empty if there is none. */
-export function unplacedClause(
-  { unplaced }: Pick<RolloutContext, 'unplaced'>,
-  eviction: (Pick<Eviction, 'budgets'> & { readonly blocker: { readonly code: string } | undefined }) | undefined,
-): string {
+export function unplacedClause({ unplaced }: RolloutContext, eviction: Eviction | undefined): string {
   const found = eviction?.blocker?.code === 'BUDGET_USED_UP' ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod)) : undefined;
-  return found === undefined ? '' : `, and ${unplacedText(found)}`;
+  return found === undefined ? '' : `, and pod ${podName(found)} has no node yet`;
 }
 
 /** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */

@@ -2,6 +2,7 @@ import { type Condition, isRecord, type Node, type Pod, type PodDisruptionBudget
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
 import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drain/budgets.js';
+import { schedulingFailure } from '../../drain/placement.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { problemConditionsOf } from '../../node/taints.js';
 import { type Blocker, type BlockerCode, withFacts } from '../../objects/blocker.js';
@@ -49,19 +50,11 @@ export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: C
   const states = new Map<PodDisruptionBudget, readonly string[]>();
 
   function aboutBudget({ pods: own }: Subject): readonly string[] {
-    const refused = own.find((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP');
-    const [budget] = refused === undefined ? [] : budgetsOf()(refused);
+    const lackingIn = (budget: PodDisruptionBudget): readonly Pod[] => (unreadyPods().get(budgetName(budget)) ?? []).map(({ pod }) => pod);
+    const usedUp = own.filter((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP').flatMap(budgetsOf());
+    const budget = usedUp.find((each) => lackingIn(each).some(schedulingFailure)) ?? usedUp[0];
     if (budget === undefined) return [];
-    if (!states.has(budget))
-      states.set(
-        budget,
-        unhealthyPods(
-          budget,
-          unreadyPods()
-            .get(budgetName(budget))
-            ?.map(({ pod }) => pod) ?? [],
-        ),
-      );
+    if (!states.has(budget)) states.set(budget, unhealthyPods(budget, lackingIn(budget)));
     return states.get(budget)!;
   }
 
@@ -167,8 +160,13 @@ function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): reado
     ...(unready.length > 0 ? [listed(unready.map(podState), 3)] : []),
     ...(absent > 0 ? [absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`] : []),
   ];
-  return [`budget ${budgetName(budget)} has ${currentHealthy} of ${expectedPods} pods healthy, and lacks ${lacking.join(' and ')}`];
+  const summary = `budget ${budgetName(budget)} has ${currentHealthy} of ${expectedPods} pods healthy, and lacks ${lacking.join(' and ')}`;
+  // The part about preemption seldom helps.
+  const reason = unready.map((pod) => schedulingFailure(pod)?.message?.split('. preemption: ')[0]).find(Boolean);
+  return reason === undefined ? [summary] : [summary, `the scheduler says: ${reason.slice(0, longestSchedulerQuote)}`];
 }
+
+const longestSchedulerQuote = 500;
 
 function podState(pod: Pod): string {
   const { spec, status } = pod;

@@ -94,28 +94,28 @@ const specShape = object(
   ['containers'],
 );
 
-function add(sum: Map<string, number>, more: Quantities = {}): Map<string, number> {
-  for (const name of Object.keys(more)) sum.set(name, (sum.get(name) ?? 0) + amountOf(more[name]!));
+function add(sum: Map<string, number>, { requests = {}, limits = {} }: Container['resources'] = {}): Map<string, number> {
+  const addOne = (name: string, quantity: string | number) => sum.set(name, (sum.get(name) ?? 0) + amountOf(quantity));
+  for (const name of Object.keys(requests)) addOne(name, requests[name]!);
+  // The API server fills in a missing request from the limit.
+  for (const name of Object.keys(limits)) if (requests[name] === undefined) addOne(name, limits[name]!);
   return sum;
 }
 
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
-
-/** The API server fills in a missing request from the limit. */
-const askedBy = ({ resources: own }: Container) => (own?.limits === undefined ? own?.requests : { ...own.limits, ...own.requests });
 
 /** @source kubernetes, `PodRequests` in component-helpers/resource/helpers.go */
 function requestsOf(spec: Spec): Amounts {
   const running = new Map<string, number>();
   const starting: Amounts[] = [];
   for (const container of spec.initContainers ?? []) {
-    if (isSidecar(container)) add(running, askedBy(container));
-    else starting.push(add(new Map(running), askedBy(container)));
+    if (isSidecar(container)) add(running, container.resources);
+    else starting.push(add(new Map(running), container.resources));
   }
-  for (const container of spec.containers) add(running, askedBy(container));
+  for (const container of spec.containers) add(running, container.resources);
   for (const peak of starting) for (const [name, amount] of peak) running.set(name, Math.max(amount, running.get(name) ?? 0));
   for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {})) running.set(name, amountOf(quantity));
-  return add(running, spec.overhead);
+  return spec.overhead === undefined ? running : add(running, { requests: spec.overhead });
 }
 
 export const anyAddress = '0.0.0.0';

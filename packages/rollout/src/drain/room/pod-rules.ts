@@ -71,26 +71,56 @@ export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
   };
 }
 
+/** A term, and the pods of one namespace that have it. */
+interface Avoidance {
+  readonly term: AntiAffinity;
+  readonly owners: readonly Pod[];
+}
+
+/** The terms that select a pod. Each is filed under a label that it requires, so that a pod is compared with few. */
+function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonly Avoidance[] {
+  const stated = pods.flatMap((owner) => antiAffinityOf(owner).map((term) => ({ owner, term })));
+  const entries = [...groupBy(stated, ({ owner, term }) => JSON.stringify([namespaceOf(owner), term])).values()].flatMap((alike) => {
+    const [{ owner, term }] = alike;
+    const owners = alike.map((each) => each.owner);
+    const label = requiredLabel(term.labelSelector ?? {});
+    const pairs = label?.values?.map((value) => `${label.key}=${value}`) ?? [''];
+    return namespacesOf(term, owner).flatMap((namespace) => pairs.map((pair) => ({ key: `${namespace} ${pair}`, term, owners })));
+  });
+  const filed = groupBy(entries, ({ key }) => key);
+  return (pod) => {
+    if (filed.size === 0) return [];
+    const pairs = ['', ...Object.entries(labelsOf(pod)).map((label) => label.join('='))];
+    const near = [namespaceOf(pod), anywhere].flatMap((namespace) => pairs.flatMap((pair) => filed.get(`${namespace} ${pair}`) ?? []));
+    effort.steps += near.length;
+    return near.filter(({ term }) => term.labelSelector && matches(term.labelSelector, labelsOf(pod)) && isInScope(term, pod));
+  };
+}
+
 /** Anti-affinity works both ways: a pod also stays away from those that ask to be kept from it. */
 export function indexAntiAffinity(pods: readonly Pod[], find: PodFinder, effort: Effort): (pod: Pod, layout: Layout) => readonly Rule[] {
-  const avoidedBy = (owner: Pod, term: AntiAffinity): readonly Pod[] =>
-    namespacesOf(term, owner).flatMap((namespace) => find(namespace, term.labelSelector).filter((pod) => isInScope(term, pod)));
-  const keptFrom = new Map<Pod, { readonly topologyKey: string; readonly others: readonly Pod[] }[]>();
-  const stated = pods.flatMap((owner) => antiAffinityOf(owner).map((term) => ({ owner, term })));
-  for (const alike of groupBy(stated, ({ owner, term }) => JSON.stringify([namespaceOf(owner), term])).values()) {
-    const [{ owner, term }] = alike;
-    const owners = { topologyKey: term.topologyKey, others: alike.map((each) => each.owner) };
-    const avoided = { topologyKey: term.topologyKey, others: avoidedBy(owner, term) };
-    for (const pod of owners.others) keptFrom.set(pod, (keptFrom.get(pod) ?? []).concat(avoided));
-    for (const pod of avoided.others) keptFrom.set(pod, (keptFrom.get(pod) ?? []).concat(owners));
-  }
-  return (pod, { hostOf }) =>
-    (keptFrom.get(pod) ?? []).map(({ topologyKey, others }): Rule => {
-      effort.steps += others.length;
-      const taken = new Set(others.map((other) => own(hostOf(other)?.labels, topologyKey)));
+  const termsAgainst = lazy(() => indexTerms(pods, effort));
+  return (pod, { hostOf }) => {
+    const takenByKey = new Map<string, Set<string | undefined>>();
+    function avoid({ topologyKey }: AntiAffinity, others: readonly Pod[]): void {
+      const taken = takenByKey.get(topologyKey) ?? new Set();
+      for (const other of others) taken.add(own(hostOf(other)?.labels, topologyKey));
       taken.delete(undefined);
-      return ({ labels }) => (taken.has(own(labels, topologyKey)) ? 'pod anti-affinity' : undefined);
-    });
+      takenByKey.set(topologyKey, taken);
+      effort.steps += others.length;
+    }
+    for (const term of antiAffinityOf(pod)) {
+      const selected = namespacesOf(term, pod).flatMap((namespace) => find(namespace, term.labelSelector));
+      const avoided = selected.filter((other) => isInScope(term, other));
+      avoid(term, avoided);
+    }
+    for (const { term, owners } of termsAgainst()(pod)) avoid(term, owners);
+    return [...takenByKey].map(
+      ([key, taken]) =>
+        (host: Host) =>
+          taken.has(own(host.labels, key)) ? 'pod anti-affinity' : undefined,
+    );
+  };
 }
 
 function selectorOf({ labelSelector, matchLabelKeys = [] }: Spread, pod: Pod): LabelSelector | undefined {

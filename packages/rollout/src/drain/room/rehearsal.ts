@@ -1,17 +1,7 @@
 // Plays the drain of one node: evict what the budgets allow, place the replacements, and repeat until nothing moves.
-import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { controllerOf } from '../../objects/helpers.js';
-import { allowedBy } from '../budgets.js';
+import type { Departure, Move } from './departure.js';
 import type { Refusals, Scheduler } from './scheduler.js';
-
-/** A pod that needs another node. */
-export interface Move {
-  readonly pod: Pod;
-  /** The budget that gains an eviction once the pod runs again. */
-  readonly budget: PodDisruptionBudget | undefined;
-  /** Whether that budget must allow it to leave. */
-  readonly isGuarded: boolean;
-}
 
 export interface Outcome {
   /** The pods whose replacement found no node. */
@@ -20,14 +10,8 @@ export interface Outcome {
   readonly stuck: readonly (Move & { readonly refusals: Refusals })[];
 }
 
-/** The evictions that a budget allows now. Negative if it has to regain several pods first. */
-export function slackOf(budget: PodDisruptionBudget): number {
-  const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
-  return allowedBy(budget) || Math.min(0, currentHealthy - desiredHealthy);
-}
-
-export function rehearse(moves: readonly Move[], scheduler: Scheduler): Outcome {
-  const slacks = new Map(moves.map(({ budget }) => [budget, budget ? slackOf(budget) : Infinity]));
+export function rehearse({ moves, slacks: atStart }: Departure, scheduler: Scheduler): Outcome {
+  const slacks = new Map<Move['budget'], number>(atStart);
   const staying = new Set(moves);
   const pending = new Map<Move, Refusals | undefined>();
 
@@ -46,7 +30,7 @@ export function rehearse(moves: readonly Move[], scheduler: Scheduler): Outcome 
     pending.set(move, refusals);
     if (refusals !== undefined) return false;
     pending.delete(move);
-    slacks.set(move.budget, slacks.get(move.budget)! + 1);
+    slacks.set(move.budget, (slacks.get(move.budget) ?? 0) + 1);
     return true;
   }
 
@@ -73,14 +57,14 @@ function fixedSequence(): () => number {
 const rehearsals = 16;
 
 /** Where room is short, the order of the pods and the choice of their nodes decide. Neither can be known, so several are tried. */
-export function rehearseSeveral(moves: readonly Move[], schedulerOf: (random: () => number) => Scheduler): readonly Outcome[] {
+export function rehearseSeveral({ moves, slacks }: Departure, schedulerOf: (random: () => number) => Scheduler): readonly Outcome[] {
   const random = fixedSequence();
   const outcomes: Outcome[] = [];
   while (outcomes.length < rehearsals) {
     const ranks = new Map(moves.map((move) => [move, (move.pod.spec?.priority ?? 0) + random()]));
     const ordered = moves.toSorted((a, b) => ranks.get(b)! - ranks.get(a)!);
     const scheduler = schedulerOf(random);
-    outcomes.push(rehearse(ordered, scheduler));
+    outcomes.push(rehearse({ moves: ordered, slacks }, scheduler));
     if (!scheduler.wasTight()) break;
   }
   return outcomes;

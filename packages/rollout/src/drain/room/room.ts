@@ -1,17 +1,16 @@
 // Whether the pods of a node find room elsewhere. This is a forecast, so only `checkDrain` asks, and no plan depends on it.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { counted, countOf, isTerminating, listed, nameOf, podName } from '../../objects/helpers.js';
+import { counted, countOf, listed, nameOf, podName } from '../../objects/helpers.js';
 import { budgetName, isExpected } from '../budgets.js';
-import { asks, isReplaced, mostAway } from '../evictions.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
-import { toleratesCordon } from '../pods.js';
 import type { DrainFacts, DrainRisk } from '../risks.js';
 import { claimsOf } from '../volumes.js';
+import { indexDepartures, type Move, needsReplacements, podsUnder } from './departure.js';
 import { hostOf } from './hosts.js';
 import { antiAffinityOf, isReadable } from './needs.js';
 import { indexByLabel, needsNamespaceLabels, spreadRefusal } from './pod-rules.js';
-import { type Move, type Outcome, rehearse, rehearseSeveral, slackOf } from './rehearsal.js';
+import { type Outcome, rehearse, rehearseSeveral } from './rehearsal.js';
 import { createSchedulers, type Refusals, type SchedulerFacts } from './scheduler.js';
 
 export interface RoomQuestion {
@@ -26,12 +25,14 @@ export interface RoomQuestion {
 
 /** A few seconds of work. Only thousands of nodes that are nearly all full need more. */
 const maximumSteps = 10_000_000;
+/** More would only take memory. */
+const maximumFindings = 5000;
 /** A drain is said not to end if this share of its rehearsals do not. */
 const nearlyAll = 0.75;
 
 const neverConsidered =
-  'not considered: an autoscaler, preemption, pod affinity, device claims, limits on attached volumes, quotas, webhooks, other schedulers, ' +
-  'and other drains at the same time';
+  'not considered: an autoscaler, preemption, pod affinity, device claims, whether volumes can be attached, quotas, webhooks, ' +
+  'other schedulers, other drains, objects that were not read, and the room taken by pods that are Pending, terminating or being resized';
 
 export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly DrainRisk[] {
   const { nodes, onNote } = question;
@@ -42,32 +43,33 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   }
   const cluster = clusterOf(question);
   const schedulerOf = createSchedulers(cluster);
-  const drains = [...question.drains].map(([name, pods]) => ({ name, moves: movesOf(pods, cluster, facts) }));
-  const byDanger = groupBy(drains, ({ moves }) => needsReplacements(moves));
+  const departureOf = indexDepartures(cluster.find, facts);
+  const drains = [...question.drains].map(([name, pods]) => ({ name, departure: departureOf(name, pods) }));
+  const byDanger = groupBy(drains, ({ departure }) => needsReplacements(departure));
   const risks: DrainRisk[] = [];
   const doubtful: string[] = [];
   const skipped: string[] = [];
   let pending: Outcome['unplaced'][number] | undefined;
   const isUntold = ({ pod }: Move): boolean => Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
 
-  for (const { name, moves } of byDanger.get(true) ?? []) {
-    if (cluster.effort.steps > maximumSteps) {
+  for (const { name, departure } of byDanger.get(true) ?? []) {
+    if (cluster.effort.steps > maximumSteps || risks.length >= maximumFindings) {
       skipped.push(name);
       continue;
     }
-    const outcomes = rehearseSeveral(moves, (random) => schedulerOf(cluster.hostNamed(name)!, random));
+    const outcomes = rehearseSeveral(departure, (random) => schedulerOf(cluster.hostNamed(name)!, random));
     const hangs = outcomes.map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod))).filter(({ length }) => length > 0);
     if (hangs.length >= nearlyAll * outcomes.length) risks.push(...risksOf(name, hangs[0]!, facts));
     else if (hangs.length > 0) doubtful.push(name);
     else pending ??= outcomes[0]!.unplaced.find(isUntold);
   }
-  if (onNote === undefined) return risks;
+  if (!onNote) return risks;
 
   // The other drains end anyway. One example shows that their pods may still lack room.
-  for (const { name, moves } of byDanger.get(false) ?? []) {
+  for (const { name, departure } of byDanger.get(false) ?? []) {
     if (pending !== undefined) break;
     if (cluster.effort.steps > maximumSteps) skipped.push(name);
-    else pending = rehearse(moves, schedulerOf(cluster.hostNamed(name)!)).unplaced.find(isUntold);
+    else pending = rehearse(departure, schedulerOf(cluster.hostNamed(name)!)).unplaced.find(isUntold);
   }
   if (doubtful.length > 0)
     onNote(`the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`);
@@ -76,11 +78,8 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     onNote(`some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`);
   }
   if (skipped.length > 0) onNote(`room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`);
-  for (const gap of gapsOf(
-    cluster,
-    drains.flatMap(({ moves }) => moves),
-  ))
-    onNote(`not considered: ${gap}`);
+  const moves = drains.flatMap(({ departure }) => departure.moves);
+  for (const gap of gapsOf(cluster, moves)) onNote(`not considered: ${gap}`);
   onNote(neverConsidered);
   return risks;
 }
@@ -94,34 +93,6 @@ function clusterOf({ nodes, pods: all, volumes, requiredFeatures }: RoomQuestion
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const hostNamed = (name: string) => byName.get(name);
   return { hosts, hostNamed, pods, podsOn, find: indexByLabel(pods, effort), volumes: volumesByClaim(volumes), requiredFeatures, effort };
-}
-
-const podsUnder = ({ metadata, spec }: PodDisruptionBudget, { find }: SchedulerFacts): readonly Pod[] =>
-  find(metadata?.namespace ?? '', spec?.selector);
-
-const budgetsIn = (moves: readonly Move[]): readonly PodDisruptionBudget[] => [...new Set(moves.flatMap(({ budget }) => budget ?? []))];
-
-/** The pods that leave, and those that their budgets are waiting for already. A pod that tolerates the cordon can come back. */
-function movesOf(pods: readonly Pod[], cluster: SchedulerFacts, { budgetsOf }: DrainFacts): readonly Move[] {
-  const leaving = pods
-    .filter((pod) => !isTerminating(pod) && !toleratesCordon(pod))
-    .map((pod): Move => {
-      const [only, another] = isReplaced(pod) ? budgetsOf(pod) : [];
-      // More room does not help against a budget that never allows an eviction.
-      const budget = only && !another && mostAway(only) ? only : undefined;
-      return { pod, budget, isGuarded: budget !== undefined && asks(pod, [budget]) };
-    });
-  const lacking = budgetsIn(leaving).filter((budget) => slackOf(budget) < mostAway(budget)!);
-  const awaited = lacking.flatMap((budget) =>
-    podsUnder(budget, cluster).flatMap((pod) => (pod.spec?.nodeName ? [] : { pod, budget, isGuarded: false })),
-  );
-  return [...awaited, ...leaving];
-}
-
-/** Whether the drain has to wait for a replacement before its last eviction. */
-function needsReplacements(moves: readonly Move[]): boolean {
-  const guarded = groupBy(moves, ({ budget, isGuarded }) => (isGuarded ? budget : undefined));
-  return [...guarded].some(([budget, { length }]) => length > slackOf(budget));
 }
 
 const textOf = (refusals: Refusals): string => [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
@@ -139,7 +110,7 @@ function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMillisecon
       `so the drain will not end without more room${unless}`,
     help: refusals.has(spreadRefusal)
       ? 'add a node or relax the spread; a cordoned node counts for it unless it has nodeTaintsPolicy: Honor'
-      : 'add a node or make room for the pod, or let its budget allow more disruptions',
+      : 'unless an autoscaler or preemption makes room, add a node or let the budget allow more disruptions',
   }));
 }
 
@@ -147,7 +118,8 @@ function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMillisecon
 function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
   const { hosts, hostNamed, pods, volumes } = cluster;
   const nodeNames = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
-  const lacksPods = (budget: PodDisruptionBudget): boolean => (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster).length;
+  const lacksPods = (budget: PodDisruptionBudget): boolean => (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster.find).length;
+  const budgets = [...groupBy(moves, ({ budget }) => budget).keys()];
   const gap = (count: number, noun: string, sentence: (some: string) => string) => (count === 0 ? [] : sentence(counted(count, noun)));
   const unknownNodes = countOf([...nodeNames], (name) => name !== '' && hostNamed(name) === undefined);
   const unknownSizes = countOf(hosts, ({ allocatable }) => allocatable === undefined);
@@ -156,7 +128,7 @@ function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly strin
   const byNamespaceLabels = countOf(pods, (pod) => antiAffinityOf(pod).some(needsNamespaceLabels));
   return [
     gap(unknownNodes, 'node', (some) => `${some} that pods run on, but that could not be read`),
-    gap(countOf(budgetsIn(moves), lacksPods), 'disruption budget', (some) => `pods of ${some} that could not be read`),
+    gap(countOf(budgets, lacksPods), 'disruption budget', (some) => `pods of ${some} that could not be read`),
     gap(unknownSizes, 'node', (some) => `the size of ${some} without a readable status.allocatable`),
     gap(unreadablePods, 'pod', (some) => `the requests and rules of ${some} with an incomplete or malformed spec`),
     gap(unknownVolumes, 'pod', (some) => `the PersistentVolumes of ${some}, which could not be read`),

@@ -1,6 +1,5 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
-import { unplacedClause } from '../../core/gates/setbacks.js';
 import { drainFacts, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
@@ -152,15 +151,8 @@ function leavingReason({ pods, isReady }: PoolNode, context: ReasonContext, sinc
     const pod = kind === 'BUDGET_USED_UP' ? leaving.find((each) => podName(each) === name) : undefined;
     return pod !== undefined && awaitsItsTurn(context, { pod, budgets: facts.budgetsOf(pod) }, since);
   }
-  function awaited({ kind, pod: name }: DrainRisk): string {
-    const pod = leaving.find((each) => podName(each) === name)!;
-    return unplacedClause(context, { blocker: { code: kind }, budgets: facts.budgetsOf(pod) });
-  }
-  const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks.find(awaited) ?? risks[0];
-  if (risk !== undefined)
-    return isReady && risks.every(isOrdinary)
-      ? blockerOf({ ...riskReason(risk), ...inTurn })
-      : riskReason({ ...risk, detail: risk.detail + awaited(risk) });
+  const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];
+  if (risk !== undefined) return isReady && risks.every(isOrdinary) ? blockerOf({ ...riskReason(risk), ...inTurn }) : riskReason(risk);
   const [first] = leaving;
   if (first === undefined) return blocked('DRAIN', 'being drained');
   const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';
