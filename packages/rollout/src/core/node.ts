@@ -39,6 +39,8 @@ export interface NodeFacts {
   readonly isWorking: boolean;
   /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
   readonly isLent?: boolean;
+  /** Its pending or running update, or else its latest one, is only due to a request. Such an update brings no new version. */
+  readonly isOnRequest?: boolean;
   readonly settings: NodeSettings;
 }
 
