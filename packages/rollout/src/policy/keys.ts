@@ -111,6 +111,12 @@ export const scheduleKeys = {
     help: 'Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix.',
     otherwise: 'none',
   },
+  workloadNamespaces: {
+    value: listOf(100, 'namespaces', matching('^([a-z0-9-]{1,63}\\*?|\\*)$', 'a namespace such as shop, or a prefix such as prod-*')),
+    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and disruption budgets, hold regardless.',
+    otherwise: 'all namespaces',
+    agentLevel: 2,
+  },
   checks: {
     value: checkList,
     help: 'Requests, Prometheus queries or commands that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything.',

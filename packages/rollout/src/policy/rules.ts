@@ -20,6 +20,8 @@ export interface Rules {
   readonly isCompared: boolean;
   readonly recovery: number;
   readonly mayChange: (name: string) => boolean;
+  /** Whether the workloads of a namespace can stop the rollout. */
+  readonly countsWorkloadsIn: (namespace: string | undefined) => boolean;
   /** Whether it has checks or hooks. */
   readonly hasCalls: boolean;
 }
@@ -31,6 +33,11 @@ export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({ ...policy, pod
 const shortestSoak = minute;
 
 const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer', 'loadBalancerDelay'] as readonly KeyName[];
+
+/** A pattern that ends with `*` is a prefix. */
+function matcherOf(patterns: readonly string[]) {
+  return (name = ''): boolean => patterns.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
+}
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
 export function rulesOf(written: PoolPolicy): Rules {
@@ -52,8 +59,8 @@ export function rulesOf(written: PoolPolicy): Rules {
     hasWaves: pause > 0 || settingOf(policy, 'waitForPods'),
     isCompared: settingOf(policy, 'compareWithBaseline'),
     recovery: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),
-    mayChange: (name) =>
-      policy.mayChange?.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each)) === true,
+    mayChange: matcherOf(policy.mayChange ?? []),
+    countsWorkloadsIn: matcherOf(policy.workloadNamespaces ?? ['*']),
     hasCalls: Boolean(policy.checks?.length || policy.hooks?.length),
   };
 }

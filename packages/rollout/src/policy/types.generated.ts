@@ -67,6 +67,11 @@ export interface RolloutSchedule {
    */
   readonly mayChange?: readonly string[];
   /**
+   * The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks
+   * of the node itself, and disruption budgets, hold regardless. Default: all namespaces. Limit: 100 entries.
+   */
+  readonly workloadNamespaces?: readonly string[];
+  /**
    * Requests, Prometheus queries or commands that must pass before the update of a node, after it, or both. They are repeated, so they
    * must not change anything. Default: none. Limit: 10 entries.
    */

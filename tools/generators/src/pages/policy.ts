@@ -22,6 +22,7 @@ const topics: Readonly<Record<string, readonly string[]>> = {
     'compareWithBaseline',
     'recoveryTimeout',
     'mayChange',
+    'workloadNamespaces',
     'updateTimeout',
   ],
   Drains: [

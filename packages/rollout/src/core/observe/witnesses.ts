@@ -170,9 +170,17 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     return old.length > 0 && 2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length;
   }
 
+  const mayTestify = ({ metadata }: Pod): boolean => rules.countsWorkloadsIn(metadata?.namespace);
   const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean => isProven(pod) || isUnrelated(pod, kind, track);
 
+  /** Trouble that may be the node's, whoever owns the pod: that of its own pods, and a pod that its kubelet refuses or never sets up. */
+  function speaksOfNode(pod: Pod): boolean {
+    const isNotSetUp = nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
+    return belongsToNode(pod) || isRejected(pod) || isNotSetUp;
+  }
+
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
+    if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
     if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') return true;
     if (known.has(podEntry(pod)) || track?.baseline?.unready.includes(lastingNameOf(pod))) return true;
     if (known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`)) return true;
@@ -183,6 +191,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
+    if (!mayTestify(pod)) return undefined;
     // Jobs fail for many reasons, and are over before they can be compared.
     if (controllerOf(pod)?.kind === 'Job' || isExcused(pod, kind, track) || (kind === 'unready' && !hasFewerReady(pod))) return undefined;
     const { ready, well } = factsOf(peersOf(pod));

@@ -92,12 +92,14 @@ export interface RecoveryProblem {
 
 /** A workload has recovered when it has as many ready pods as before, or as it wants now, and no more crash loops than before. */
 export function recoveryProblem(
-  { pods: all = [], replicas }: StartContext,
+  { pods: all = [], replicas, rules }: StartContext,
   progress: RolloutProgress,
   onNodes: readonly Pod[],
 ): RecoveryProblem | undefined {
   let unseen: RecoveryProblem | undefined;
   for (const { uid, before, pods, owner, crashing = 0, isFinite } of evictedWorkloads(progress, all)) {
+    const namespace = owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
+    if (namespace !== undefined && !rules.countsWorkloadsIn(namespace)) continue;
     const crashes = pods.filter(isCrashLooping);
     if (crashes.length > crashing) return { cause: problemOf(crashes[0]!) };
     const desired = own(replicas, uid);
