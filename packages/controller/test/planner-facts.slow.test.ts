@@ -7,7 +7,7 @@ import * as plainPools from '@gardener-inplace/rollout/nodes';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import type { AnyPool } from './any-program.js';
 
-type Seen = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> & { readonly pods?: readonly Pod[] };
+type Seen = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> & Partial<Record<'pods' | 'otherPods', readonly Pod[]>>;
 
 const seen: Seen[] = [];
 const noting =
@@ -122,6 +122,31 @@ describe.each(programs)('%s', (program) => {
       return (await plansInAMinute()).length > 10;
     };
     expect([await isPolled('ask'), await isPolled('asked'), await isPolled('agreed')]).toEqual([false, true, false]);
+  });
+
+  it('passes the pods that a failed workload has outside the pool', async () => {
+    await prepare(program);
+    putOutsider('outsider');
+    const { store } = pool.cluster;
+    const putPod = (nodeName: string, uid: string, status: object) =>
+      store.put(resources.pods, {
+        metadata: {
+          namespace: 'default',
+          name: `logs-${nodeName}`,
+          ownerReferences: [{ apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'logs', uid, controller: true }],
+        },
+        spec: { nodeName, containers: [{ name: 'main' }] },
+        status,
+      });
+    const isPassed = (): boolean => [seen.at(-1)?.pods ?? [], seen.at(-1)?.otherPods ?? []].flat().map(nameOf).includes('logs-outsider');
+    putPod('outsider', 'later', { phase: 'Running' });
+    pool.outcomes = { b: 'hangs' };
+    await pool.start();
+    await pool.until(() => pool.updated.includes('a'));
+    expect(isPassed()).toBe(false);
+    putPod('a', 'first', { phase: 'Pending' });
+    await pool.wait(7);
+    expect(isPassed()).toBe(true);
   });
 
   it("passes the trimmed ResourceSlices of the pool's nodes, and plans when one changes", async () => {

@@ -244,6 +244,7 @@ export {
   windowIntervals,
 } from '@gardener-inplace/rollout/policy';
 export {
+  awaitedNamespaces,
   awaitedWorkloads,
   createPodReader,
   evictedWorkloads,

@@ -5,7 +5,7 @@ import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { type InPlacePoolSnapshot, planInPlacePool, planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
-import { evictedWorkloads, nodesInRecord } from '@gardener-inplace/rollout/reading';
+import { nodesInRecord } from '@gardener-inplace/rollout/reading';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
@@ -74,8 +74,8 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
     if (status.isBehind()) return nothingToDo(behindMilliseconds);
     const nodes = valuesOf(caches.nodes.list());
     const around = [...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)), ...takenNodes(caches)];
-    const evicted = evictedWorkloads({ record: pool.status?.record });
-    const { pods, budgets, volumes, resourceSlices } = workloadsAround(caches, new Set(around.map(nameOf)), evicted);
+    const stored = { record: pool.status?.record };
+    const { pods, budgets, volumes, resourceSlices } = workloadsAround(caches, new Set(around.map(nameOf)), stored);
     const review = judgeInPlacePool(pool, { pools, nodes, namespace, serverVersion });
     return planOf({ pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts }, pass);
   }

@@ -4,18 +4,20 @@ import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import type { NodeObjects } from '@gardener-inplace/rollout';
+import { awaitedNamespaces, evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
 import { slicesOn } from './optional-caches.js';
 
-/**
- * What a plan for these nodes reads, and the UIDs of the workloads that it follows.
- *
- * @param evicted the UIDs of the workloads that the record waits for
- */
-export function workloadsAround(caches: ClusterCaches, nodeNames: ReadonlySet<string>, evicted: readonly string[]) {
+/** The record of a pool, or the conductor's Lease. */
+export type StoredRollout = Parameters<typeof evictedWorkloads>[0];
+
+/** What a plan for these nodes reads, and the UIDs of the workloads that it follows. */
+export function workloadsAround(caches: ClusterCaches, nodeNames: ReadonlySet<string>, stored: StoredRollout) {
   const own = [...nodeNames].flatMap((name) => podsOn(caches, name));
-  const workloads = new Set([...evicted, ...own.flatMap(workloadsOf)]);
-  const objects = objectsOf(caches, nodeNames, own, workloads.size === 0 ? undefined : (pod) => belongsTo(workloads, pod));
+  const workloads = new Set([...evictedWorkloads(stored), ...own.flatMap(workloadsOf)]);
+  const namespaces = awaitedNamespaces(stored);
+  const isRelated = (pod: CheckedObject<Pod>): boolean => belongsTo(workloads, pod) || namespaces.includes(namespaceOf(pod));
+  const objects = objectsOf(caches, nodeNames, own, workloads.size + namespaces.length === 0 ? undefined : isRelated);
   return { ...objects, resourceSlices: slicesOn(caches.slices, nodeNames), workloads };
 }
 

@@ -6,9 +6,10 @@ import type { CheckedObject } from '@gardener-inplace/node-state';
 import { type EvictionAnswer, poolSnapshots } from '@gardener-inplace/rollout';
 import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import { type CheckedSnapshot, type SnapshotInput, isAwayForUpdate, poolRecordOf, recordedNodes } from '@gardener-inplace/rollout/machines';
+import { awaitedNamespaces } from '@gardener-inplace/rollout/reading';
 import { nodesOfPool, podsOn, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { slicesOn, volumesOn } from '../loop/optional-caches.js';
-import { belongsTo, unplacedPods, workloadsOf } from '../loop/workloads.js';
+import { belongsTo, namespaceOf, unplacedPods, workloadsOf } from '../loop/workloads.js';
 import { type Caches, index, orphanedSetsKey, unowned } from './caches.js';
 
 export interface SnapshotFacts {
@@ -93,7 +94,7 @@ function adoptableBy(caches: Caches, deployments: readonly MachineDeployment[], 
   return { machineSets: found?.machineSets.filter((set) => !ownSets.includes(set)) ?? [], machines: found?.machines ?? [] };
 }
 
-/** Other pods of the same or of evicted workloads. A scan, because an index would cost memory under every policy. */
+/** Other pods of the same, of evicted or of failed workloads. A scan, because an index would cost memory under every policy. */
 function siblingsOf(
   caches: Caches,
   pods: readonly CheckedObject<Pod>[],
@@ -102,7 +103,8 @@ function siblingsOf(
   const own = new Set(pods);
   const evicted = poolRecordOf(deployments)?.progress?.workloads.map(([uid]) => uid) ?? [];
   const workloads = new Set([...evicted, ...pods.flatMap(workloadsOf)]);
-  return caches.pods.list().filter((pod) => !own.has(pod) && belongsTo(workloads, pod));
+  const namespaces = awaitedNamespaces({ deployments });
+  return caches.pods.list().filter((pod) => !own.has(pod) && (belongsTo(workloads, pod) || namespaces.includes(namespaceOf(pod))));
 }
 
 /** The control plane nodes outside a pool, and the records that may show them as away. */

@@ -14,7 +14,6 @@ import {
   type Write,
 } from '@gardener-inplace/rollout';
 import { conductorLease, readConductorRecord, runningPolicyWrites } from '@gardener-inplace/rollout/conductor';
-import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { refuseCommands, refuseTypos } from '../calls/policy.js';
 import type { Step } from '../loop/driver.js';
 import type { NodePoolKind } from './driver.js';
@@ -141,7 +140,7 @@ function manualPool(
     policy,
     labels: { [marks.pool]: pool },
     lease: conductorLease(pool),
-    evictedWorkloads: (lease) => evictedWorkloads({ lease }),
+    storedIn: (lease) => ({ lease }),
     async plan(objects, { now, isFirst, isAfterGap, unwritable, answers, evictions, heartbeats, otherNodes, replicas }) {
       const facts = { isAfterGap, unwritable, answers: dryRun === undefined ? answers : undefined, replicas: await replicas(objects) };
       const snapshot = { ...objects, pool, ...facts, heartbeats, otherNodes: otherNodes(), isStagingDenied: unused.wasDenied('stage') };

@@ -12,7 +12,6 @@ import {
 } from '@gardener-inplace/rollout';
 import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
 import { resolvePolicy } from '@gardener-inplace/rollout/policy';
-import { evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import type { Step } from '../loop/driver.js';
 import { isOver } from '../loop/events.js';
 import { createCallbackGuard, refusingPromises } from './callbacks.js';
@@ -170,7 +169,7 @@ function labelledPool(options: NodeRolloutOptions, rivals: RivalTargets): NodePo
         stored: reported,
       };
     },
-    evictedWorkloads: (lease) => evictedWorkloads({ record: annotationOf(lease, recordAnnotation) }),
+    storedIn: (lease) => ({ record: annotationOf(lease, recordAnnotation) }),
   };
 }
 

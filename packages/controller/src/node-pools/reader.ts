@@ -9,7 +9,7 @@ import type { LoopDriver } from '../loop/driver.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
-import { belongsTo, namespaceOf, objectsOf, workloadsAround } from '../loop/workloads.js';
+import { belongsTo, namespaceOf, objectsOf, type StoredRollout, workloadsAround } from '../loop/workloads.js';
 
 /** A pool that is known by the labels of its nodes, and keeps its record in a Lease. */
 export interface NodePoolSource {
@@ -21,8 +21,7 @@ export interface NodePoolSource {
   readonly policy: PoolPolicy;
   /** Whether to read a node that has just left the pool, to tell it from one that is gone. That takes the right to get nodes. */
   readonly followsLeavers?: boolean;
-  /** The UIDs of the workloads that the record waits for. */
-  readonly evictedWorkloads: (lease: KubeObject | undefined) => readonly string[];
+  readonly storedIn: (lease: KubeObject | undefined) => StoredRollout;
 }
 
 /** What is read from the server each time, because the right to watch it cannot be taken for granted. */
@@ -58,7 +57,7 @@ export function createNodePoolReader({ target, caches }: Loop, source: NodePoolS
 
   function objectsAround(nodes: readonly Node[], lease: KubeObject | undefined): Omit<NodePoolObjects, keyof Polled> {
     const names = new Set(nodes.map(nameOf));
-    const { workloads, ...objects } = workloadsAround(caches, names, source.evictedWorkloads(lease));
+    const { workloads, ...objects } = workloadsAround(caches, names, source.storedIn(lease));
     interest = {
       nodes: names,
       namespaces: new Set(objects.pods.map(namespaceOf)),

@@ -108,6 +108,8 @@ export const nodeInState = (node: Node, state: UpdateState['state'], selection: 
   state,
 });
 
+export const kernelOf = ({ node }: RolloutNode): string | undefined => node.status?.nodeInfo?.kernelVersion;
+
 export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean => selection === 'by-person';
 
 /** A node that may be half updated has to go on, and so has one whose time a person has chosen. */

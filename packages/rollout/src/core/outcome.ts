@@ -57,7 +57,7 @@ export type BlockerOfPolicy = Blocker<
   | 'OTHER_ZONE_FIRST'
 >;
 
-/** The `PoolWarning` about nodes that fit no window. That about a canary without a workload has the same fields. */
+/** The `PoolWarning` about nodes that fit no window. Those about an idle canary and a lapsed verdict have the same fields. */
 export interface WindowWarning {
   readonly code: 'FITS_NO_WINDOW';
   readonly detail: string;

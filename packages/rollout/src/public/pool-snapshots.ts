@@ -15,6 +15,7 @@ import { controllerUidOf, mayAdopt } from '../drivers/machines/ownership.js';
 import { type PoolSnapshot, requireLists } from '../drivers/machines/snapshot.js';
 import { plainList, readableDeployment, readableMachine, readablePod, readableSet } from '../objects/read.js';
 import { indexTwins } from '../core/status/evidence.js';
+import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
 import { workloadOf } from '../core/observe/pods.js';
 import { isAwayForUpdate, poolNameOf, poolRecordOf, recordedNodes } from './machines.js';
 
@@ -68,7 +69,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
   const pods = plainList<Pod>('Pod', objects.pods).map((pod) => {
     const read = readablePod(pod);
-    return { pod, node: read.spec?.nodeName ?? '', workload: workloadOf(read) };
+    return { pod, node: read.spec?.nodeName ?? '', namespace: read.metadata?.namespace ?? '', workload: workloadOf(read) };
   });
   const podsByNode = byKeys(pods, ({ node }) => node);
   const podsByWorkload = byKeys(pods, ({ workload }) => workload ?? []);
@@ -104,10 +105,13 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
         return other === undefined || named.has(other) ? [] : (nodesByName.get(other) ?? []);
       });
       const ownPods = ownNodes.flatMap((node) => podsByNode.get(nameOf(node)) ?? []);
-      const evicted = poolRecordOf(own)?.progress?.workloads.map(([uid]) => uid) ?? [];
+      const progress = poolRecordOf(own)?.progress;
+      const evicted = progress?.workloads.map(([uid]) => uid) ?? [];
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
       const awayElsewhere = away.filter((node) => !names.has(node));
-      const siblings = [...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []).filter(({ node }) => node === '' || !names.has(node));
+      const awaited = namespacesWithVerdicts(progress?.failedWorkloads).flatMap((each) => pods.filter((pod) => pod.namespace === each));
+      const related = [...[...workloads].flatMap((uid) => podsByWorkload.get(uid) ?? []), ...awaited];
+      const siblings = related.filter(({ node }) => node === '' || !names.has(node));
       const hasControlPlane = controlPlane.some((node) => names.has(nameOf(node)));
       const peers = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
       // Pods need another node only for the sake of a budget.

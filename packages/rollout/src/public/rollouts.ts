@@ -1,8 +1,16 @@
 // Exported functions that serve several planners. They check the caller's objects, which the planners do not repeat.
-import { type Node, type ObjectMeta, requireOptions, requireTimestamp, resources, type Result } from '@gardener-inplace/api';
+import {
+  type MachineDeployment,
+  type Node,
+  type ObjectMeta,
+  requireOptions,
+  requireTimestamp,
+  resources,
+  type Result,
+} from '@gardener-inplace/api';
+import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { followedNodes } from '../core/record/record.js';
-import { poolRecordOf } from '../drivers/machines/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
 import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
 import { deploymentPatch } from '../drivers/machines/writes.js';
@@ -19,8 +27,10 @@ import { readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
 import type { Write } from '../objects/write.js';
 import { type AwaitedWorkload, workloadsToRead } from '../core/observe/workloads.js';
+import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
 import { noProgress, parseProgress, type RolloutProgress } from '../core/record/progress.js';
 import * as aside from '../core/record/set-aside.js';
+import { poolRecordOf } from './machines.js';
 import type { LeasedPool } from './nodes-lease.js';
 import type { NamedPool } from './pool-snapshots.js';
 
@@ -40,6 +50,24 @@ const storedProgress = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnaps
  */
 export const evictedWorkloads = (pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>): readonly string[] =>
   storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
+
+/**
+ * The namespaces of the workloads that have stopped a rollout. A snapshot that leaves out pods of other nodes must keep all pods of these
+ * namespaces, or a workload that runs elsewhere counts as gone.
+ *
+ * @example awaitedNamespaces({ record }) // for planNodes; pass { lease } for planConductor, and { deployments } for planPool
+ */
+export function awaitedNamespaces(
+  pool:
+    | Pick<ConductorSnapshot, 'lease'>
+    | Pick<NodesSnapshot, 'record'>
+    | { readonly deployments: readonly ObjectInput<MachineDeployment>[] },
+): readonly string[] {
+  if ('deployments' in pool) return namespacesWithVerdicts(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
+  if ('lease' in pool) return namespacesWithVerdicts(conductorProgress(pool.lease)?.failedWorkloads);
+  const { memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
+  return namespacesWithVerdicts((progress ?? memory)?.failedWorkloads);
+}
 
 /**
  * The nodes that a record of `planNodes` or of an InPlacePool still follows. A snapshot needs their pods even if they have left the pool.

@@ -2,6 +2,7 @@ import { type Node, type Pod, type PodDisruptionBudget, requireOptions, requireT
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { untriedCanaries } from '../core/proof/state.js';
+import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
 import { followedNodes } from '../core/record/record.js';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
@@ -13,7 +14,7 @@ import { readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
 import { crashedWithin, symptomOf } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
-import { PodLists, type PodSource } from './pod-lists.js';
+import { PodLists, type PodSource, selected } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
 import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
 
@@ -84,6 +85,11 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
       .map(ownerOf),
   );
   for (const each of progress) await readEvicted(lists, each);
+  const awaited = namespacesWithVerdicts(progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads));
+  await lists.read(
+    awaited.map((namespace) => selected(namespace, {})),
+    0,
+  );
   if (node !== undefined) for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
   // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));

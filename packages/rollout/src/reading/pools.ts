@@ -14,7 +14,7 @@ import { nameOf } from '../objects/helpers.js';
 import { readNodesLease } from '../public/nodes-lease.js';
 import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
 import { conductorProgress } from '../public/rollouts.js';
-import type { RolloutProgress } from '../core/record/progress.js';
+import { noProgress, type RolloutProgress } from '../core/record/progress.js';
 
 /** Everything but the pods. Pass the Leases of conductors and of `runNodeRollout`, or their rollouts are misjudged. */
 export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {
@@ -40,7 +40,9 @@ export const poolsOf = (objects: Objects, nodes: readonly PoolNode[], now: strin
     const pending = members.filter(
       ({ node, phase }) => phase !== 'Idle' || answerOf(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
     );
-    const progress = parseNodesRecord(pool.status?.record ?? '')?.progress;
+    const record = parseNodesRecord(pool.status?.record ?? '');
+    // A verdict also stands between two rounds.
+    const progress = record?.progress ?? (record?.memory?.failedWorkloads && { ...noProgress, ...record.memory });
     return { name: nameOf(pool), isDriven: true, members, pending, progress: progress ? [progress] : [] };
   }),
   ...(objects.leases ?? []).flatMap((lease) => (lease === undefined ? [] : leasedPool(lease, nodes, objects))),

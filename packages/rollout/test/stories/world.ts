@@ -185,6 +185,12 @@ export abstract class Rollout {
     return this;
   }
 
+  /** The pool goes back to the version before. */
+  formerVersion(): this {
+    this.version -= 2;
+    return this.newVersion();
+  }
+
   /** Only the Node object goes. */
   removeNode(name: string): this {
     this.nodes = this.nodes.filter((node) => nameOf(node) !== name);

@@ -44,7 +44,7 @@ export function startInput(rollout: RolloutContext) {
     progress,
     memory,
     isStanding: driver.isStanding,
-    statesVersion: driver.statesVersion,
+    statedVersion: driver.statedVersion,
     podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,
     isNewRound,

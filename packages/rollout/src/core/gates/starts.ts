@@ -9,6 +9,7 @@ import { withRoles } from '../proof/canaries.js';
 import { hasSoaked, runningTrial } from '../proof/state.js';
 import { dueTrial } from '../proof/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
+import { hasLapsed } from '../record/failed-workload.js';
 import { unanswered } from '../record/harm.js';
 import { noProgress, packTracks, type PoolMemory, type RolloutProgress, type Track } from '../record/progress.js';
 import { isLeftOut } from '../record/set-aside.js';
@@ -20,7 +21,7 @@ import { closingTimes } from './closing.js';
 import { nextNodes } from './next-nodes.js';
 import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
 import { blockerFor } from './table.js';
-import { alarmOf, verdictTimes } from './version-verdict.js';
+import { alarmOf, lapsedVerdicts, verdictTimes } from './version-verdict.js';
 import { graceOn, windowWarnings } from './window.js';
 
 export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
@@ -57,7 +58,7 @@ function betweenRollouts(seen: Observation): Starts {
   const { alarm, calls, failedWorkloads } = alarmOf(seen);
   const blocker = blockerFor('rest', seen);
   const memory = lastingMemory(seen, failedWorkloads);
-  return { ...nothing, blocker, alarm, calls, memory, requeueAt: firstTime(verdictTimes(seen)) };
+  return { ...nothing, blocker, alarm, calls, memory, warnings: lapsedVerdicts(seen), requeueAt: firstTime(verdictTimes(seen)) };
 }
 
 /**
@@ -108,7 +109,7 @@ export function decideStarts(given: StartContext): Starts {
     reliesOn: withControlPlane(given, reliesOn, start),
     blocker: unfinished ?? (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ?? next.blocker,
     toStage: next.toStage,
-    warnings: [...windowWarnings(context, observed), ...idleCanary(observed)],
+    warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedVerdicts(seen)],
     memory: given.isStanding && given.progress === undefined ? lastingMemory(seen, failedWorkloads) : undefined,
     drains: drainOrdersOf(seen),
   };
@@ -123,7 +124,9 @@ function lastingMemory(seen: Observation, failedWorkloads: PoolMemory['failedWor
   if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
   // The other hosts may ask for the same version days later.
   const harms = unanswered(memory.harms);
-  return harms.length > 0 ? { harms } : undefined;
+  const lapsed = failedWorkloads?.filter(hasLapsed) ?? [];
+  if (harms.length + lapsed.length === 0) return undefined;
+  return { ...(lapsed.length > 0 && { failedWorkloads: lapsed }), ...(harms.length > 0 && { harms }) };
 }
 
 /** The updated nodes whose health is looked at. */

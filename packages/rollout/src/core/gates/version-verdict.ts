@@ -7,11 +7,13 @@ import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
 import { exposedIn } from '../observe/exposed.js';
 import { hasRecoveredThere, isFailing, shortestRun } from '../observe/failed-workloads.js';
+import { lapsesAt } from '../observe/lapse.js';
+import { hasLaterVersion } from '../observe/later-versions.js';
 import type { Observation } from '../observation.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
-import type { FailedWorkload } from '../record/failed-workload.js';
-import type { BlockerOfPolicy } from '../outcome.js';
+import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
+import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { Call } from '../record/calls.js';
 
 const alarmMilliseconds = 10 * minute;
@@ -97,6 +99,19 @@ export function takesFix({ context, progress, ill, verdicts }: Observation, each
   return (isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
 }
 
+export const lapsedVerdicts = ({ failedWorkloads }: Observation): readonly WindowWarning[] =>
+  failedWorkloads.filter(hasLapsed).map((workload) => {
+    const { seen, seenAt, goneSince, nodes } = workload;
+    const warning = {
+      code: 'WORKLOAD_GONE',
+      detail: `${titleOf(workload)} failed on an earlier version at ${seenAt} (${seen}), and had no pod for seven days from ${goneSince}`,
+      help: 'later versions go on, and begin with a canary; if you deploy it again, check that it runs',
+      nodes,
+    };
+    // The exported types list only the codes that they began with.
+    return warning as WindowWarning;
+  });
+
 const dueAt = ({ unattendedSince }: FailedWorkload): number => (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
 
 /** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
@@ -104,6 +119,7 @@ export const verdictTimes = ({ findings, failedWorkloads, verdicts, context }: O
   [
     ...findings.flatMap(({ until }) => until ?? []),
     ...verdicts.map(dueAt),
+    ...verdicts.filter((each) => hasLaterVersion(context, each)).map(lapsesAt),
     // The time of a failure that is under way is added up at each plan.
     ...failedWorkloads.filter((each) => each.failingSince ?? each.wellSince).map(() => context.time + minute / 4),
   ].filter((each) => each > context.time && each < Infinity);

@@ -10,12 +10,12 @@ import type { StartContext } from '../types.js';
 /** This keeps the record small. */
 const maximumExposed = 1000;
 
-const keyOf = (name: string): string => fnv32a(name).toString(36);
+export const shortHash = (name: string): string => fnv32a(name).toString(36);
 
 /** Returns a function that says whether a node is one of them. */
 export function exposedIn({ exposed = [] }: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
   const keys = new Set(exposed);
-  return (name) => keys.size > 0 && keys.has(keyOf(name));
+  return (name) => keys.size > 0 && keys.has(shortHash(name));
 }
 
 /** @param accusing the workloads that stand against the version, or are about to */
@@ -27,5 +27,5 @@ export function followExposed(context: StartContext, { exposed = [] }: RolloutPr
   const hasVersion = (each: RolloutNode): boolean =>
     each.state === 'done' && (context.isStanding !== true || each.isOfThisRollout === true || (updatedAt(each) ?? 0) >= earliest);
   const names = [...ill, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
-  return [...new Set([...exposed, ...names.map(keyOf)])].slice(0, maximumExposed).sort();
+  return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumExposed).sort();
 }

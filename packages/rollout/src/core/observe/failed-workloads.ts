@@ -3,10 +3,12 @@ import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
 import { minute, timeOf } from '../../objects/time.js';
 import { harmsSince, type Roles, type RolloutNode } from '../node.js';
-import type { FailedWorkload } from '../record/failed-workload.js';
+import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-workload.js';
 import type { Harm } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
+import { followLapse, isWarningOver } from './lapse.js';
+import { followAccused } from './later-versions.js';
 import { crashedWithin, isActive, lastingNameOf, longestBackoff, startupAllowance, symptomOf } from './pods.js';
 import { type Finding, type Testimony, witnessKey, type Witnesses } from './witnesses.js';
 import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
@@ -30,8 +32,8 @@ export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage
 export const failureTime = ({ failedFor = 0, failingSince }: FailedWorkload, time: number): number =>
   failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
 
-export const isAllowed = ({ rules }: StartContext, { name, lastingName }: FailedWorkload): boolean =>
-  rules.mayChange(name) || rules.mayChange(lastingName);
+export const isAllowed = ({ rules }: StartContext, workload: FailedWorkload): boolean =>
+  rules.mayChange(workload.name) || rules.mayChange(workload.lastingName) || !rules.countsWorkloadsIn(namespaceOf(workload));
 
 export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
 
@@ -82,11 +84,15 @@ interface Facts {
 interface Evidence {
   readonly sightings: readonly Sighting[];
   readonly pods: readonly Pod[];
+  /** On any node, or on none. */
+  readonly hasPods: boolean;
 }
 
 /** Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand come first. */
-export function followFailedWorkloads(context: StartContext, stored: readonly FailedWorkload[], facts: Facts): readonly FailedWorkload[] {
+export function followFailedWorkloads(context: StartContext, earlier: readonly FailedWorkload[], facts: Facts): readonly FailedWorkload[] {
   const sightings = groupBy(facts.findings.filter(isSighting), ({ pod }) => titleOf(namedWorkloadOf(pod)));
+  const failsAgain = (each: FailedWorkload): boolean => hasLapsed(each) && sightings.get(titleOf(each))?.some(isFailing) === true;
+  const stored = earlier.filter((each) => !failsAgain(each) && !isWarningOver(context, each, facts.harms));
   const added = [...sightings].flatMap(([title, found]) => {
     const first = stored.some((each) => titleOf(each) === title) ? undefined : found.find(isFailing);
     return first === undefined ? [] : firstSeen(first.pod, first.kind, first.sighting, context.now);
@@ -95,22 +101,24 @@ export function followFailedWorkloads(context: StartContext, stored: readonly Fa
   const accepted = stored.filter(({ name }) => isAccepted(context, name));
   const followed = [...stored.filter((each) => !accepted.includes(each)), ...added.sort((a, b) => (a.name < b.name ? -1 : 1))].flatMap(
     (workload) => {
-      const pods = podsOf(workload).filter(runsOnTarget(context, workload, facts));
-      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods }, facts) ?? [];
+      const all = podsOf(workload);
+      const pods = all.filter(runsOnTarget(context, workload, facts));
+      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods, hasPods: all.length > 0 }, facts) ?? [];
     },
   );
   return [...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads), ...accepted];
 }
 
 /** Within a rank the older entry stays, so that its time adds up. */
-function rankOf({ stands, failingSince }: FailedWorkload): number {
-  if (stands === true) return 0;
-  return failingSince === undefined ? 2 : 1;
+function rankOf(workload: FailedWorkload): number {
+  if (workload.stands === true) return 0;
+  if (workload.failingSince !== undefined) return 1;
+  return hasLapsed(workload) ? 2 : 3;
 }
 
 function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload) => readonly Pod[] {
   const byNamespace = lazy(() => groupBy(pods, ({ metadata }) => metadata?.namespace ?? ''));
-  return (workload) => (byNamespace().get(workload.name.split('/')[0]!) ?? []).filter((pod) => isActive(pod) && isPodOf(workload, pod));
+  return (workload) => (byNamespace().get(namespaceOf(workload)) ?? []).filter((pod) => isActive(pod) && isPodOf(workload, pod));
 }
 
 /** Whether the workload has recovered on this node before, and now fails on others. That host may no longer have the version. */
@@ -138,7 +146,7 @@ function follow(
   context: StartContext,
   before: FailedWorkload,
   evidence: Evidence,
-  { witnesses, roles }: Facts,
+  { witnesses, roles, isExposed }: Facts,
 ): FailedWorkload | undefined {
   const { time, now } = context;
   const failing = evidence.sightings.filter(isFailing);
@@ -146,6 +154,8 @@ function follow(
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
   if (isAllowed(context, before) || (nodes.length === 0 && seenOn.length > 0)) return undefined;
   if (failing.length === 0 && witnesses.failsOnOldNodes(before.witness, before.trouble)) return undefined;
+  if (hasLapsed(before))
+    return followLapse(context, { ...before, accused: followAccused(context, before, [], isExposed) }, evidence.hasPods);
 
   const wellSince = seemsWell(before, evidence) ? (before.wellSince ?? now) : undefined;
   // One that runs out of memory is ready for minutes between two crashes.
@@ -160,8 +170,11 @@ function follow(
   if (!stands && failing.length === 0) return { ...common, failedFor };
   if (!stands) return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
 
-  if (isBeingFixed(context, common, evidence, roles)) return { ...common, stands };
-  return { ...common, stands, unattendedSince: before.unattendedSince ?? now, trials: before.trials, notified: before.notified };
+  const { unattendedSince = now, trials, notified, goneSince } = before;
+  const unattended = isBeingFixed(context, common, evidence, roles) ? {} : { unattendedSince, trials, notified };
+  const culprits = failing.map(({ node }) => node);
+  const accused = followAccused(context, { ...before, hasNewTarget }, culprits, isExposed);
+  return followLapse(context, { ...common, stands, ...unattended, accused, goneSince }, evidence.hasPods);
 }
 
 /** A pod that restarts where the workload failed has proved nothing. */

@@ -4,7 +4,7 @@ import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
 import { day, minute, timeOf, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { FailedWorkload } from '../record/failed-workload.js';
+import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { answered, type Harm, isAboutAll, unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -30,6 +30,7 @@ function signsIn({ node, pod, subjects = [] }: Finding): readonly Sign[] {
 interface Facts {
   readonly findings: readonly Finding[];
   readonly verdicts: readonly FailedWorkload[];
+  readonly failedWorkloads: readonly FailedWorkload[];
   readonly updated: readonly RolloutNode[];
 }
 
@@ -39,6 +40,12 @@ function failingChecks({ time }: StartContext, { checks = [], tracked = [] }: Ro
   const hasLasted = (since: string | undefined): boolean => time - (timeOf(since) ?? time) >= startupAllowance;
   const failing = checks.filter(({ when, isOk }) => when === 'after' && isOk === false);
   return failing.filter(({ node, since }) => isUnhealthy(node) && hasLasted(since)).map(({ node }) => ({ node }));
+}
+
+/** No pod has cleared the version for which a verdict lapses. So it begins with a canary, and so does each rollout under the warning. */
+function lapses({ isNewRollout }: StartContext, before: readonly FailedWorkload[], after: readonly FailedWorkload[]): readonly Sign[] {
+  const known = isNewRollout === true ? [] : before.filter(hasLapsed).map(({ name }) => name);
+  return after.filter((each) => hasLapsed(each) && !known.includes(each.name)).map(({ name }) => ({ subject: name }));
 }
 
 /** The harm that the pool's target shows at the moment. */
@@ -57,6 +64,7 @@ export function signsOfHarm(context: StartContext, progress: RolloutProgress, fa
     ...facts.findings.filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting').flatMap(signsIn),
     ...down.map(({ name }) => ({ node: name })),
     ...failingChecks(context, progress),
+    ...lapses(context, failedWorkloads, facts.failedWorkloads),
     ...ofThisTarget.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, subject: name }))),
   ];
   const isRecoveringByFix = ({ node = '' }: Sign): boolean => {

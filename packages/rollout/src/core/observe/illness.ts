@@ -81,7 +81,7 @@ export function observeHealth(context: StartContext, progress: RolloutProgress, 
     ...verdicts.flatMap(({ nodes }) => nodes).filter((name) => judged.some((each) => each.name === name)),
   ]);
   const names = [...ill].sort().slice(0, maximumIll);
-  const signs = signsOfHarm(context, progress, { findings, verdicts, updated });
+  const signs = signsOfHarm(context, progress, { findings, verdicts, failedWorkloads, updated });
   return {
     harms: followHarms(context, progress, signs, witnesses),
     isHarmed: ill.size + verdicts.length > 0,

@@ -4,7 +4,7 @@ import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
 import { findCondition, isReady, lazy, own } from '../../objects/helpers.js';
 import { day, timeOf } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { exposedIn } from './exposed.js';
@@ -41,12 +41,10 @@ export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean
   return downAt === undefined || updatedAt === undefined ? undefined : downAt - updatedAt >= day;
 }
 
-export const kernelOf = ({ node }: RolloutNode): string | undefined => node.status?.nodeInfo?.kernelVersion;
-
 const createdAt = ({ node }: RolloutNode): number => timeOf(node.metadata?.creationTimestamp) ?? 0;
 
 export function knownVersions(context: StartContext, progress: RolloutProgress, tracks: readonly Track[]): KnownVersions {
-  const { members = context.nodes, isStanding = false, statesVersion = false } = context;
+  const { members = context.nodes, isStanding = false, statedVersion } = context;
   const isExposed = exposedIn(progress);
   const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
   const byName = lazy(() => new Map(members.map((each) => [each.name, each])));
@@ -62,7 +60,7 @@ export function knownVersions(context: StartContext, progress: RolloutProgress, 
 
   /** Where no version is stated, a host that says it is up to date may only not have asked yet. */
   function hasYetToAsk(each: RolloutNode): boolean {
-    if (!isStanding || statesVersion || isRecent(context, each)) return false;
+    if (!isStanding || statedVersion !== undefined || isRecent(context, each)) return false;
     const mayHaveJoinedWithIt = successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
     const kernel = kernelOf(each);
     const showsNewKernel = kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);

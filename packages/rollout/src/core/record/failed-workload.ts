@@ -1,6 +1,17 @@
 import { amount, flag, list, moment, object, text } from '@gardener-inplace/node-state/internal';
 import { oneOf, recent } from './shapes.js';
 
+/** What tells the versions on which a workload has failed from later ones. */
+export interface Accused {
+  /** Hashes of what the pool asked for, and of the kernels that its nodes reported. */
+  readonly targets: readonly string[];
+  readonly kernels: readonly string[];
+  /** The updates that began up to this time may have brought such a version, in milliseconds. */
+  readonly until: number;
+  /** A host that had such a version has been updated to another one. */
+  readonly isLeft?: boolean | undefined;
+}
+
 /**
  * A workload that was well before, has failed on updated nodes, and has not run on one since. After five minutes of that it stands against
  * the version: see docs/behavior/health.md. Times are RFC 3339.
@@ -34,6 +45,11 @@ export interface FailedWorkload {
   readonly trials?: number | undefined;
   /** The notifications that have been sent since the last fix. */
   readonly notified?: readonly string[] | undefined;
+  /** Once it stands: against which versions, and since when it has had no pod. */
+  readonly accused?: Accused | undefined;
+  readonly goneSince?: string | undefined;
+  /** Since when its verdict is only a warning. It stands again if an accused version comes back. */
+  readonly lapsedAt?: string | undefined;
 }
 
 export const failedWorkloadShape = object(
@@ -54,6 +70,18 @@ export const failedWorkloadShape = object(
     unattendedSince: recent,
     trials: amount,
     notified: list(text),
+    accused: object({ targets: list(text), kernels: list(text), until: amount, isLeft: flag }, ['targets', 'kernels', 'until']),
+    goneSince: recent,
+    lapsedAt: recent,
   },
   ['kind', 'name', 'lastingName', 'witness', 'trouble', 'nodes', 'seen', 'seenAt'],
 );
+
+export const hasLapsed = ({ lapsedAt }: FailedWorkload): boolean => lapsedAt !== undefined;
+
+export const namespaceOf = ({ name }: FailedWorkload): string => name.split('/')[0]!;
+
+/** Whether a workload is gone shows only in all pods of its namespace: a new release may run anywhere, or have no node. */
+export const namespacesWithVerdicts = (workloads: readonly FailedWorkload[] = []): readonly string[] => [
+  ...new Set(workloads.filter(({ stands }) => stands === true).map(namespaceOf)),
+];

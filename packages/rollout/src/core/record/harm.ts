@@ -5,7 +5,7 @@ import { flag, moment, object, text } from '@gardener-inplace/node-state/interna
  * one host, or taken the version off it.
  */
 export interface Harm {
-  /** Absent if a workload has failed too briefly to make a node ill. */
+  /** Absent if a workload has failed too briefly to make a node ill, or if its verdict has lapsed. */
   readonly node?: string | undefined;
   /** The workload, device, taint or condition, by the name that `mayChange` takes. Absent if it is about the node as a whole. */
   readonly subject?: string | undefined;

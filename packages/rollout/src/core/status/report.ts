@@ -131,7 +131,12 @@ export interface PoolWarning {
      */
     | 'SELECTS_ONLY'
     /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
-    | 'SET_ASIDE';
+    | 'SET_ASIDE'
+    /**
+     * A workload failed on an earlier version, and then had no pod for seven days. Later versions are rolled out without waiting for it.
+     * Fix: If you deploy the workload again, check that it runs.
+     */
+    | 'WORKLOAD_GONE';
   readonly detail: string;
   readonly help: string;
   /** For `FITS_NO_WINDOW`: all nodes that it is about. */

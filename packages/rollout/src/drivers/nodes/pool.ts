@@ -233,7 +233,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },
         isStanding: true,
-        statesVersion: Boolean(pool.spec.target || pool.spec.kubernetesVersion),
+        statedVersion: [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
         statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
         followTargets: () => ({
           progress: record?.progress,
