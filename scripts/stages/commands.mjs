@@ -48,6 +48,7 @@ const singles = {
   docs: { about: 'the form of every page, and the blocks of the manual', run: docs },
   site: { about: "the manual's site in Chromium: links, pictures, search and the interactive pages", run: checkSite },
   explore: { about: 'the invariants, in every state of small pools', run: program('explore', 'tests/explore') },
+  years: { about: 'seeded years of weekly kernels, in which no alarm is answered', run: program('years', 'tests/mixed-clusters') },
   oracle: { about: "our answers against those of upstream's Go libraries", run: program('oracle', 'tests/oracle') },
   'server-conformance': { about: 'test-cluster against a real kube-apiserver', run: suite('server-conformance') },
   'agent-crashes': { about: 'the node agent, killed at every step', run: suite('agent-crashes') },

@@ -98,6 +98,11 @@ export const suites = [
     command: 'npm run check -- explore',
   },
   {
+    name: 'years',
+    after: 'verdicts, canaries or rounds in `rollout`',
+    command: 'npm run check -- years',
+  },
+  {
     name: 'oracle',
     after: '`validation`, `declared-features`',
     command: 'npm run check -- oracle',

@@ -43,7 +43,6 @@ function usualTrouble(
 }
 
 function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Trouble | undefined {
-  if (world.isDown(node)) return 'lost';
   const byVersion = isFaulty(world, node) ? troubleByVersion(story, pod) : undefined;
   return byVersion ?? troubleByIncident(world, story, pod) ?? usualTrouble(world, story, pod);
 }
@@ -60,9 +59,8 @@ function afterExits({ minute }: World, before: ModelContainer, trouble: Trouble 
   return minute - before.lastExit!.at >= Math.min(5, before.restarts - 1) ? exited(1) : before;
 }
 
-function runPod(world: World, story: Story, pod: ModelPod, node: string): void {
+function runPod(world: World, pod: ModelPod, trouble: Trouble | undefined): void {
   const before = pod.container ?? { restarts: 0 };
-  const trouble = troubleOf(world, story, pod, node);
   const wasReady = pod.readyAt < world.minute;
   pod.container = {
     ...afterExits(world, before, trouble),
@@ -71,6 +69,14 @@ function runPod(world: World, story: Story, pod: ModelPod, node: string): void {
   };
   if (trouble !== undefined) pod.readyAt = Infinity;
   else if (before.trouble !== undefined) pod.readyAt = world.minute + (pod.start ?? 1) - 1;
+}
+
+/** One minute of all kubelets. */
+export function runPods(world: World, troubleOn: (pod: ModelPod, node: string) => Trouble | undefined): void {
+  for (const pod of world.pods.filter(({ goneAt }) => goneAt === undefined)) {
+    if (pod.node === undefined) pod.container = notCreated;
+    else runPod(world, pod, world.isDown(pod.node) ? 'lost' : troubleOn(pod, pod.node));
+  }
 }
 
 function killNodes(world: World): void {
@@ -84,9 +90,6 @@ function killNodes(world: World): void {
 export function runKubelets(world: World, story: Story): void {
   world.controllers.push(() => {
     if (story.fault === 'the node dies' && world.target === firstTarget) killNodes(world);
-    for (const pod of world.pods.filter(({ goneAt }) => goneAt === undefined)) {
-      if (pod.node === undefined) pod.container = notCreated;
-      else runPod(world, story, pod, pod.node);
-    }
+    runPods(world, (pod, node) => troubleOf(world, story, pod, node));
   });
 }

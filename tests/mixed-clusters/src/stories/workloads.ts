@@ -17,7 +17,7 @@ export const livePods = (world: World, app: string): ModelPod[] => world.pods.fi
 const homeOf = ({ names }: World, { home }: Application, index: number): string => names[(home + index) % names.length]!;
 
 /** A rolling update with a surge of one pod, and none unavailable. Each ReplicaSet replaces its own pods. */
-function deployment(world: World, application: Application, spec: Spec): () => void {
+export function deployment(world: World, application: Application, spec: Spec): () => void {
   const { name: app, start } = application;
   const podsOf = (revision: string): ModelPod[] => livePods(world, app).filter((pod) => pod.revision === revision);
 
@@ -51,7 +51,7 @@ function statefulSet(world: World, application: Application, spec: Spec): () => 
   };
 }
 
-function runApplication(world: World, application: Application): Spec {
+export function runApplication(world: World, application: Application): Spec {
   const { name, kind, replicas, hasBudget = false, releasedAt, scalesEvery } = application;
   const spec: Spec = { replicas, revision: revisions.first, hasBudget };
   const reconcile = (kind === 'Deployment' ? deployment : statefulSet)(world, application, spec);

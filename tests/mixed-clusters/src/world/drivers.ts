@@ -62,7 +62,7 @@ export const loop: Driver = (world) => ({
 });
 
 /** Programs react to each other within seconds, so a minute has passes until nothing is written. */
-function settle(world: World, pass: () => boolean): void {
+export function settle(world: World, pass: () => boolean): void {
   for (let count = 0; count < 50; count += 1) if (!pass()) return;
   throw new Error(`the planner does not stop writing in minute ${world.minute}`);
 }

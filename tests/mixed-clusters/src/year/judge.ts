@@ -1,0 +1,66 @@
+// Judges a year by hosts, pods and what the pool says. Of the record it knows only the size.
+import { livePods } from '../stories/workloads.js';
+import type { World } from '../world/world.js';
+import { day, week } from './calendar.js';
+import type { Hosts, Plan } from './hosts.js';
+
+const longestAllowedWait = 21 * day;
+/** Several times what a round of this cluster needs. A record that gained an entry each week would pass it. */
+const longestAllowedRecord = 8000;
+
+/** A preview for which the pool has stopped. It never runs again, so only time and a later kernel can end that. */
+interface Blame {
+  readonly kernel: number;
+  lastPodAt: number;
+}
+
+export class YearJudge {
+  /** The first breach of each promise. */
+  readonly breaches = new Map<string, string>();
+  readonly blamed = new Map<string, Blame>();
+  longestWait = 0;
+  private readonly world: World;
+  private readonly hosts: Hosts;
+  private kernelsBefore: ReadonlyMap<string, number> = new Map();
+
+  constructor(world: World, hosts: Hosts) {
+    this.world = world;
+    this.hosts = hosts;
+  }
+
+  watch({ poolStatus, status }: Plan): void {
+    const { world } = this;
+    for (const [name, since] of this.hosts.waitingSince) {
+      this.longestWait = Math.max(this.longestWait, world.minute - since);
+      if (world.minute - since > longestAllowedWait) this.breach('no node waits more than 21 days', name);
+    }
+    if (world.killed.length > 0) this.breach('no pod is deleted', world.killed.join());
+    if ((status.record?.length ?? 0) > longestAllowedRecord) this.breach('the record does not grow', status.record!);
+    for (const [app, blame] of this.blamed) this.followBlame(app, blame);
+    this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
+    this.kernelsBefore = new Map(world.versions);
+  }
+
+  private noteBlame(app: string | undefined): void {
+    if (!app?.startsWith('preview') || this.blamed.has(app)) return;
+    const node = livePods(this.world, app)[0]?.node;
+    if (node !== undefined) this.blamed.set(app, { kernel: this.world.versionOf(node), lastPodAt: this.world.minute });
+  }
+
+  private followBlame(app: string, blame: Blame): void {
+    const { world } = this;
+    const pods = livePods(world, app);
+    if (pods.length > 0) blame.lastPodAt = world.minute;
+    // It fails on an older kernel too, which clears this one.
+    if (pods.some(({ node }) => node !== undefined && world.versionOf(node) < blame.kernel)) this.blamed.delete(app);
+    for (const { node, version, minute } of world.updates.slice(-world.names.length)) {
+      if (minute !== world.minute || (this.kernelsBefore.get(node) ?? 1) >= blame.kernel) continue;
+      if (version === blame.kernel) this.breach('the accused kernel stays stopped', `${node}, in spite of ${app}`);
+      if (minute < blame.lastPodAt + week) this.breach('a verdict outlasts its workload by a week', `${node}, in spite of ${app}`);
+    }
+  }
+
+  private breach(promise: string, detail: string): void {
+    if (!this.breaches.has(promise)) this.breaches.set(promise, `on day ${Math.floor(this.world.minute / day)}: ${detail}`);
+  }
+}
