@@ -65,6 +65,20 @@ describe('pods of nodes that are updated', () => {
     expect([fleet.node('node-0').spec?.unschedulable ?? false, seen]).toEqual([false, []]);
   });
 
+  it('leave as soon as their budget opens after the node was given back', async () => {
+    await start({ nodes: 2 });
+    await fleet.pin(['node-0'], 'osd');
+    await guard('osd', 1);
+    await fleet.update(() => fleet.node('node-0').metadata?.annotations?.[marks.drainRefused] !== undefined, 180);
+    const seen = follow();
+    await fleet.run(() => false, 7);
+    expect(fleet.node('node-0').spec?.unschedulable).not.toBe(true);
+    const body = { spec: { minAvailable: 0 } };
+    await fleet.client.patch(resources.podDisruptionBudgets, { namespace: 'default', name: 'osd' }, { type: 'merge', body });
+    await fleet.run(() => seen.includes('create/eviction'), 0.1);
+    expect(seen).toContain('create/eviction');
+  });
+
   it('are evicted once where they tolerate the cordon and come back', async () => {
     await start({ nodes: 1 });
     await fleet.pin(['node-0'], 'osd', { tolerations: [{ operator: 'Exists' }] });

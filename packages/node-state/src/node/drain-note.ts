@@ -11,7 +11,7 @@ export interface Obstacle {
   readonly budget?: string | undefined;
   /** Otherwise the UID of its controller, if something else refused it. */
   readonly workload?: string | undefined;
-  /** The drain itself used the budget up, so it proves nothing if the budget opens once the node is back. */
+  /** The budget closed during the drain, so it may open only because the node is back. */
   readonly isSelfMade?: boolean | undefined;
   /** Set if evicted pods found no node. */
   readonly room?: Room | undefined;

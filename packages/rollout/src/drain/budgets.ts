@@ -132,6 +132,10 @@ const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefin
 export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefined =>
   status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')?.lastTransitionTime;
 
+/** Since when it has allowed evictions. Undefined if that is unknown. */
+export const openSince = ({ status }: PodDisruptionBudget): string | undefined =>
+  status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'True')?.lastTransitionTime;
+
 /**
  * Whether a budget allows no eviction although all its pods are healthy and none is being evicted, so that waiting does not help. False if
  * its status is stale or could not be computed.

@@ -10,10 +10,11 @@ import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
-import { isoTime } from '../../objects/time.js';
+import { isoTime, timeOf } from '../../objects/time.js';
 import { isByPerson, type RolloutNode, type Setback } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
+import { wouldCloseAgain } from './reopened-budgets.js';
 
 /** A pod that does not leave, with the disruption budget that refuses it, if any. */
 export interface StuckPod {
@@ -33,8 +34,7 @@ export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: s
   if (stuck === undefined) return { message: reason, obstacle: undefined };
   const { pod, eviction } = stuck;
   const [budget] = eviction?.budgets ?? [];
-  const wasClosed = Date.parse(exhaustedSince(budget ?? {}) ?? '') < Date.parse(drainStartOf(each)!) - clocksDifferByMilliseconds;
-  const isSelfMade = eviction?.blocker?.code === 'BUDGET_USED_UP' && !wasClosed;
+  const isSelfMade = eviction !== undefined && isClosedByDrain(eviction, drainStartOf(each)!);
   const room = isSelfMade && unplacedClause(rollout, eviction) ? roomAround(rollout, each.name, budget!, rollout.now) : undefined;
   const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
   const obstacle: Obstacle = { pod: podName(pod), ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }) };
@@ -42,6 +42,13 @@ export function newSetback(rollout: RolloutContext, each: RolloutNode, reason: s
   const earlier = rollout.setbacks().filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
   const count = 1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
   return { message: formatRefusal(count, reason), obstacle };
+}
+
+/** In doubt, a budget that is used up is the drain's doing, and one that allows no disruption has always been so. */
+function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): boolean {
+  const closedAt = timeOf(exhaustedSince(budgets[0]!));
+  if (closedAt === undefined) return blocker?.code === 'BUDGET_USED_UP';
+  return blocker?.code !== 'SEVERAL_BUDGETS' && closedAt >= Date.parse(drainStart) - clocksDifferByMilliseconds;
 }
 
 const keyOf = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
@@ -68,28 +75,33 @@ function roomAround(
   };
 }
 
-/** How many pods of the node a budget covers, if that is more than it lets leave now. Without a name, any budget counts. */
-function excessOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
+/** The budget, if it covers more pods of the node than it lets leave now. Without a name, any budget counts. */
+function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
   const found = [...disruptions.coveredOn(node)].find(
     ([budget, pods]) => (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
   );
-  return found && { budget: found[0], count: found[1].length };
+  return found?.[0];
 }
 
 /** Whether the drain of a node would end as that of the setback did. */
-function isBehind(rollout: RolloutContext, node: string, { name, obstacle }: Setback): boolean {
-  if (obstacle === undefined) return node === name && excessOn(rollout, node, undefined) !== undefined;
+function isBehind(rollout: RolloutContext, node: string, setback: Setback): boolean {
+  const { name, obstacle } = setback;
+  if (obstacle === undefined) return node === name && tightBudgetOn(rollout, node, undefined) !== undefined;
   const { pod, budget, workload, isSelfMade } = obstacle;
   if (budget === undefined)
     return rollout.podsOn(node).some((each) => podName(each) === pod || (workload !== undefined && controllerOf(each)?.uid === workload));
   if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget))) return true;
-  return isSelfMade === true && (excessOn(rollout, node, budget)?.count ?? 0) >= (excessOn(rollout, name, budget)?.count ?? Infinity);
+  const { coveredOn } = rollout.disruptions;
+  const reopened = [...coveredOn(name).keys()].find((each) => budgetName(each) === budget);
+  if (isSelfMade !== true || reopened === undefined) return false;
+  const countOn = (each: string): number => coveredOn(each).get(reopened)?.length ?? 0;
+  return countOn(node) >= countOn(name) && wouldCloseAgain(rollout, setback, reopened);
 }
 
 /** A new node is worth a try at once. Pods come and go all the time, so the other changes count only after the rest. */
 function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
   const { name, obstacle } = setback;
-  const budget = obstacle?.room && excessOn(rollout, name, obstacle.budget)?.budget;
+  const budget = obstacle?.room && tightBudgetOn(rollout, name, obstacle.budget);
   if (obstacle?.room === undefined || budget === undefined) return false;
   const [before, { nodes, pods, hash }] = [obstacle.room, roomAround(rollout, name, budget, setback.at)];
   // A new version of the workload may need less.

@@ -50,8 +50,12 @@ function isLeftToOperator({ cluster, disruptions }: RolloutContext, node: string
   const kind = controllerOf(pod)?.kind;
   if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod)) return false;
   const answer = own(cluster.evictions, pod.metadata?.uid ?? '') ?? (refusal?.pod === podName(pod) ? refusal : undefined);
-  const isClosed = disruptions.on(node).some((each) => each.pod === pod && each.blocker?.code === 'IMPOSSIBLE_BUDGET');
-  return isClosed || isDenial(answer?.detail ?? '');
+  if (isDenial(answer?.detail ?? '')) return true;
+  const eviction = disruptions.on(node).find((each) => each.pod === pod);
+  if (eviction?.blocker !== undefined) return eviction.blocker.code === 'IMPOSSIBLE_BUDGET';
+  // The budget has opened, which is what the drain was waiting for. Its time must not run out before the pod is asked again.
+  if (answer !== undefined) return answer.outcome === 'blocked';
+  return cluster.evictions === undefined && eviction !== undefined;
 }
 
 /** When other pods of the same controller or budget were restarted. That shows that such pods can leave, and what this one may wait for. */

@@ -54,8 +54,10 @@ export function stuckPodOf({ disruptions, cluster }: RolloutContext, node: strin
   const isFresh = Date.parse(answer?.retryAt ?? '') > Math.min(deadline, time) - minute;
   // A refusal by a budget that is open again is out of date.
   const isLifted = answer?.outcome === 'blocked' && eviction !== undefined && Date.parse(answer.retryAt) <= Math.min(deadline, time);
-  if (answer !== undefined && isFresh && !isLifted && (answer.outcome !== 'accepted' || (answer.attempts ?? 0) > 2))
-    return stuck(quoteOf(answer));
+  // The budget may also have opened or gone since the last eviction before the deadline.
+  const getsLastTry = answer !== undefined && !isTelling(answer) && time > deadline && Date.parse(answer.retryAt) <= deadline + minute;
+  const isCurrent = isFresh && !isLifted && !getsLastTry;
+  if (answer !== undefined && isCurrent && (answer.outcome !== 'accepted' || (answer.attempts ?? 0) > 2)) return stuck(quoteOf(answer));
   if (time > deadline && Date.parse(pod.metadata?.creationTimestamp ?? '') > Date.parse(note.at ?? ''))
     return stuck('it came back despite the cordon');
   const leaving = whyLeaving(pod);
@@ -68,7 +70,7 @@ export function stuckPodOf({ disruptions, cluster }: RolloutContext, node: strin
 const quoteOf = ({ detail }: { readonly detail: string }): string => (detail.length > 400 ? `${detail.slice(0, 400)}...` : detail);
 
 /** Readers can see a budget for themselves. */
-export const isTelling = ({ outcome, detail }: NonNullable<DrainNote['refusal']>): boolean => outcome !== 'blocked' || isDenial(detail);
+export const isTelling = ({ outcome, detail }: Record<'outcome' | 'detail', string>): boolean => outcome !== 'blocked' || isDenial(detail);
 
 /** The API server names a webhook before the first colon. */
 const sourceOf = ({ outcome, detail }: Record<'outcome' | 'detail', string>): string => outcome + (/^[^:]{0,300}:/.exec(detail)?.[0] ?? '');

@@ -1,0 +1,33 @@
+// A budget that a drain has closed may open just because the node is back in service. The next drain would then close it again.
+import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
+import { allowedBy, covers, openSince } from '../../drain/budgets.js';
+import { isReplaced } from '../../drain/evictions.js';
+import { clocksDifferByMilliseconds } from '../../drain/pods.js';
+import { landedAt } from '../../objects/pod-status.js';
+import { minute, timeOf } from '../../objects/time.js';
+import type { Setback } from '../node.js';
+import type { RolloutContext } from '../types.js';
+
+/** How long the scheduler, an operator or a readiness probe may take to react. */
+const reactionMilliseconds = 5 * minute;
+/** The same if another pod has returned to the node. The budget's pods may depend on it, and it has to start first. */
+const returnMilliseconds = 15 * minute;
+
+/** Whether the next drain would get no further, although the budget is open now. */
+export function wouldCloseAgain(rollout: RolloutContext, { name, at, obstacle }: Setback, budget: PodDisruptionBudget): boolean {
+  const uncordonedAt = Date.parse(at);
+  const openedAt = timeOf(openSince(budget));
+  const returned = rollout.podsOn(name).filter((pod) => hasReturned(pod, uncordonedAt));
+  const needsThisNode = obstacle?.room !== undefined || returned.some((pod) => covers(budget, pod));
+  if (needsThisNode || openedAt === undefined) {
+    // No replacement can be counted on, so all pods have to leave at once.
+    const pods = rollout.disruptions.coveredOn(name).get(budget) ?? [];
+    return pods.length > (allowedBy(budget) ?? 0);
+  }
+  return openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds);
+}
+
+function hasReturned(pod: Pod, uncordonedAt: number): boolean {
+  const delay = (landedAt(pod) ?? -Infinity) - uncordonedAt;
+  return isReplaced(pod) && delay >= -clocksDifferByMilliseconds && delay <= reactionMilliseconds;
+}
