@@ -7,6 +7,7 @@ import { conductorCost, conductorRows } from './controller-memory/conductor-cost
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
 import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './rollout-time.js';
+import { rolloutWaits, rolloutWaitsRow } from './rollout-waits.js';
 import { evictionRows, realEvictions, simulatedEvictions } from './evictions/evictions.js';
 import { fleet } from './fleet/fleet.js';
 import { idleAgent, idleAgentRow } from './idle-agent/idle-agent.js';
@@ -75,6 +76,7 @@ const measurements: readonly (readonly [readonly string[], boolean, Measurement]
   [Object.values(dumpRows), true, () => dumps(values.smoke)],
   [[rolloutTimeRow], isLong, rolloutTimes],
   [[totalWorkRow], isLong, timesAgainstWork],
+  [[rolloutWaitsRow], isLong, rolloutWaits],
   [[evictionRows.simulated], true, simulatedEvictions],
   [[evictionRows.real], isLong, realEvictions],
   [['fleet'], isLong, fleet],

@@ -19,7 +19,7 @@ export interface Outcome {
   readonly events: readonly string[];
 }
 
-function clusterOf(story: Story) {
+export function clusterOf(story: Story) {
   const world = new World(story.nodes);
   world.rebootMinutes = () => story.reboot;
   const shop = runWorkloads(world, story);
