@@ -183,6 +183,11 @@ export const marks = {
    * rollout. With `never`, the agent downloads nothing before the drain.
    */
   stagingMode: 'inplace.gardener.cloud/staging-mode',
+  /**
+   * Node annotation, set by you or a repair tool. Makes the node's InPlacePool update it once. The value is `true` or a reason, and starts
+   * with `pool=NAME` if several pools select the node. The agent removes it when the update has succeeded.
+   */
+  updateRequest: 'inplace.gardener.cloud/update-request',
   /** Node annotation, set by the node agent. The last result of an InPlacePool's `upToDate` command, as JSON. */
   hostReport: 'inplace.gardener.cloud/host-report',
   /**

@@ -49,3 +49,4 @@ export {
 } from './objects/shape.js';
 export { type Addressed, strategicPatch } from './objects/write.js';
 export { formatTarget, parseTarget, poolId, revisionOf, withoutConflicts } from './protocol/assignment.js';
+export { formatRequestTarget, isRequestTarget, parseRequestTarget, requestOn } from './protocol/requests.js';

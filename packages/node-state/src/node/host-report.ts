@@ -1,6 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { isMoment, parseJson } from '@gardener-inplace/api/helpers';
-import { integer, object, scalar, text } from '../objects/shape.js';
+import { flag, integer, object, scalar, text } from '../objects/shape.js';
 
 const states = ['up-to-date', 'outdated', 'error'] as const;
 
@@ -14,10 +14,12 @@ export interface HostReport {
   readonly at: string;
   /** For `error`: what went wrong. */
   readonly detail?: string | undefined;
-  /** Which policy keys the agent can work with. From 3 on it obeys several pools. Absent means 1. */
+  /** Which policy keys the agent can work with. From 3 on it obeys several pools, and from 5 on requests. Absent means 1. */
   readonly agentLevel?: number | undefined;
   /** The node's latest claim that the agent has seen, or empty. No pod is evicted before that. Absent if the agent is too old to say. */
   readonly heard?: string | undefined;
+  /** For `outdated`: the host is up to date, but the node has a request for an update. */
+  readonly onRequest?: boolean | undefined;
 }
 
 const shape = object(
@@ -28,6 +30,7 @@ const shape = object(
     detail: text,
     agentLevel: integer,
     heard: text,
+    onRequest: flag,
   },
   ['revision', 'state', 'at'],
 );
@@ -38,12 +41,13 @@ const longestText = 1000;
 export function hostReportOf({ metadata }: Node): HostReport | undefined {
   const value = parseJson(metadata?.annotations?.[marks.hostReport]);
   if (!shape.fits(value)) return undefined;
-  const { revision, state, at, detail, agentLevel, heard } = value as HostReport;
+  const { revision, state, at, detail, agentLevel, heard, onRequest } = value as HostReport;
   return {
     revision: revision.slice(0, longestText),
     state,
     at,
     ...(detail && { detail: detail.slice(0, longestText) }),
+    ...(onRequest === true && state === 'outdated' && { onRequest }),
     ...(agentLevel && { agentLevel }),
     ...(typeof heard === 'string' && { heard: heard.slice(0, longestText) }),
   };

@@ -1,6 +1,7 @@
 import { type InPlacePool, type Node, orderVersions } from '@gardener-inplace/api';
 import { fnv32a, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { readMarks } from '../node/marks.js';
+import { isRequestTarget, requestOn } from './requests.js';
 
 /** Which InPlacePools a node obeys. */
 export interface Assignment {
@@ -17,6 +18,10 @@ export interface Assignment {
    * of them alone for its `revision`.
    */
   readonly obeyed?: readonly InPlacePool[];
+  /** The annotation `update-request`, and the pool that it names, or else the only one that selects the node. */
+  readonly request?: { readonly value: string; readonly pool: string | undefined };
+  /** The node is claimed only because of a request. */
+  readonly isClaimedOnRequest?: boolean;
 }
 
 /**
@@ -29,8 +34,19 @@ export function assignmentOf(node: Node, pools: readonly InPlacePool[]): Assignm
   const found = pools.filter((pool) => selectsNode(pool, node));
   const pool = found.length === 1 ? found[0] : undefined;
   const revision = pool && revisionOf(pool);
-  const isClaimed = revision !== undefined && parseTarget(readMarks(node).claim?.target)?.revision === revision;
-  return { pool, revision, isClaimed, selectedBy: found.map(nameOf).sort(), obeyed: withoutConflicts(found) };
+  const claimed = readMarks(node).claim?.target;
+  const isClaimed = revision !== undefined && parseTarget(claimed)?.revision === revision;
+  const selectedBy = found.map(nameOf).sort();
+  const request = requestOn(node, selectedBy);
+  return {
+    pool,
+    revision,
+    isClaimed,
+    selectedBy,
+    obeyed: withoutConflicts(found),
+    ...(request && { request }),
+    ...(isClaimed && isRequestTarget(claimed) && { isClaimedOnRequest: true }),
+  };
 }
 
 /** @param pools those that select one node */
@@ -56,6 +72,6 @@ export const formatTarget = (revision: string, round: number): string => `${revi
 
 /** Undefined for the target of another kind of pool. */
 export function parseTarget(target: string | undefined) {
-  const [, revision, pool, round] = /^(pool:([^:]+):\w+):(\d{1,9})$/.exec(target ?? '') ?? [];
+  const [, revision, pool, round] = /^(pool:([^:]+):\w+):(\d{1,9})(?:\+\d{1,9})?$/.exec(target ?? '') ?? [];
   return revision === undefined || pool === undefined ? undefined : { revision, pool, round: Number(round) };
 }

@@ -50,6 +50,9 @@ export interface Duty {
   /** The node is claimed for that work. */
   readonly isClaimed: boolean;
   readonly isPaused: boolean;
+  /** The value of the node's request for an update, if it is for this pool. */
+  readonly request?: string | undefined;
+  readonly isClaimedOnRequest?: boolean | undefined;
 }
 
 /** What this process has seen of the kubelet since the update's last step. Times are monotonic. */

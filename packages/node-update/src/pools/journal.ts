@@ -56,6 +56,10 @@ export interface PoolRun extends Moment {
   readonly changedOn?: string;
   /** The order came with the annotation `marks.reboot`, so a reboot needs the controller's agreement. */
   readonly asksToReboot?: boolean;
+  /** The value of the request that the run serves, whatever `upToDate` says. Empty if that was withdrawn too late. */
+  readonly request?: string | undefined;
+  /** The node was claimed only because of a request. */
+  readonly isOnRequest?: boolean | undefined;
   /** The answer that ended the run. */
   readonly report?: HostReport | undefined;
   readonly failure?: string | undefined;
@@ -109,7 +113,15 @@ const format = defineConfig<PoolJournal>(
     {
       run: object(
         { ...moment, work, order, step: { enum: steps }, starts },
-        { report, failure: string, changedOn: string, asksToReboot: { type: 'boolean' }, wasCut: { type: 'boolean' } },
+        {
+          report,
+          failure: string,
+          changedOn: string,
+          asksToReboot: { type: 'boolean' },
+          wasCut: { type: 'boolean' },
+          request: string,
+          isOnRequest: { type: 'boolean' },
+        },
       ),
       command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
       ...standing,

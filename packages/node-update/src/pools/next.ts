@@ -15,7 +15,7 @@ import { notesPatch } from '../notes.js';
 import { type Duty, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
 import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
-import { continueRun, followCommand, isUnfinished, type PoolFailure } from './run.js';
+import { continueRun, followCommand, isFirstTryOnRequest, isUnfinished, type PoolFailure } from './run.js';
 import { hour, minute, poolOf, type Work } from './work.js';
 
 /** Decides the next action of an agent that obeys InPlacePools. The result depends only on the given facts. */
@@ -26,8 +26,8 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
   if (node === undefined) return wait(Infinity);
   const obeyed = duties.map(({ work }) => poolOf(work));
   const factsFor = (work: Work): PoolFacts => ({ ...given, journal: journalFor(journal, poolOf(work), obeyed) });
-  const claimed = duties.find(({ isClaimed }) => isClaimed)?.work;
-  const run = claimed && orderedRun(factsFor(claimed), node, claimed);
+  const claimed = duties.find(({ isClaimed }) => isClaimed);
+  const run = claimed && orderedRun(factsFor(claimed.work), node, claimed);
   if (run !== undefined) return begin(given, { ...factsFor(run.work).journal, run });
   const unasked = duties.find(({ work }) => answers.get(poolOf(work))?.report.revision !== work.revision);
   if (unasked !== undefined) return { do: 'ask', work: unasked.work };
@@ -47,10 +47,9 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
 }
 
 /** Where the host stands with one pool that it has answered. Times are in milliseconds from now. */
-function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed }: Duty) {
+function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, request }: Duty) {
   const answer = facts.answers.get(poolOf(work))!;
-  const report: HostReport =
-    answer.report.state === 'up-to-date' && isUnfinished(facts) ? { ...answer.report, state: 'outdated' } : answer.report;
+  const report = shownReport(facts, answer.report, request);
   // The pool that has claimed the node must not wait for the downloads of another.
   const isKeptBack = isPaused || (!isClaimed && facts.duties!.some((other) => other.isClaimed));
   const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report, isKeptBack);
@@ -62,21 +61,33 @@ function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed }: Du
   };
 }
 
+/** A host that is up to date still needs the update if a run has left something undone, or on request. */
+function shownReport(facts: PoolFacts, report: HostReport, request: string | undefined): HostReport {
+  if (report.state !== 'up-to-date') return report;
+  if (isUnfinished(facts)) return { ...report, state: 'outdated' };
+  return request === undefined ? report : { ...report, state: 'outdated', onRequest: true };
+}
+
 /** A cached pool may have been changed or deleted since. */
 const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
   isConfirmed === true ? { do: 'begin', journal } : { do: 'confirm' };
 
 /** The run that the Node's marks ask for, if any. */
-function orderedRun({ journal, bootID, since, now }: PoolFacts, node: Node, work: Work): PoolRun | undefined {
+function orderedRun(facts: PoolFacts, node: Node, duty: Duty): PoolRun | undefined {
+  const { journal, bootID, since, now } = facts;
+  const { work, isClaimedOnRequest: isOnRequest } = duty;
   const { ready, result, target, attempt } = readiness(node);
   if (!ready || result !== undefined || target === undefined) return undefined;
-  const run = { work, order: orderOf(node, { now: new Date(now), bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
+  const run = { work, isOnRequest, order: orderOf(node, { now: new Date(now), bootID }), bootID, since, starts: { prepare: 0, apply: 0 } };
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
   const isLost = attempt?.target === target && attempt.ended === undefined && Date.parse(attempt.started) >= claimedAt;
   if (isLost) return { ...run, order: { ...run.order, attempt }, step: 'report', failure: lostRun };
   if (!mayStart(node)) return undefined;
+  const isFirstTry = isFirstTryOnRequest(node, run);
+  if (isFirstTry && facts.answers.get(poolOf(work))?.report.state === 'outdated') return undefined;
+  const request = duty.request ?? (isFirstTry ? '' : undefined);
   const isLooping = journal.success?.revision === work.revision && journal.success.relapses > 1;
-  return { ...run, step: 'record', failure: isLooping ? looping : undefined };
+  return { ...run, request, step: 'record', failure: isLooping ? looping : undefined };
 }
 
 const lostRun: PoolFailure =
@@ -85,13 +96,14 @@ const looping: PoolFailure =
   'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; find out why upToDate exits with 1 again, then retry';
 
 /** What an answer changes in the journal; undefined if nothing. */
-function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, { state }: HostReport): PoolJournal | undefined {
+function afterAnswer({ journal, now }: PoolFacts, { revision, interval }: Work, { state, onRequest }: HostReport): PoolJournal | undefined {
   const { staged, success } = journal;
   // The next round may need other downloads.
   if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision)) return { ...journal, staged: undefined };
+  const ofHost = onRequest === true ? 'up-to-date' : state;
   // Someone else has brought the host up to date since its relapse.
-  if (state === 'up-to-date' && success !== undefined && success.at === undefined) return { ...journal, success: undefined };
-  if (state !== 'outdated' || success?.at === undefined) return undefined;
+  if (ofHost === 'up-to-date' && success !== undefined && success.at === undefined) return { ...journal, success: undefined };
+  if (ofHost !== 'outdated' || success?.at === undefined) return undefined;
   const isSoon = success.revision === revision && now - success.at <= Math.max(hour, 2 * interval);
   return { ...journal, success: isSoon ? { revision, relapses: success.relapses + 1 } : undefined };
 }

@@ -35,7 +35,7 @@ export function reportNotes(node: Node, pools: readonly Shown[], areAll = false)
 /** The output of a failing command often differs every time, so a new detail alone is not written at once. */
 function isShown(report: HostReport, shown: HostReport | undefined): boolean {
   if (shown?.revision !== report.revision || shown.state !== report.state || shown.agentLevel !== agentLevel) return false;
-  if (shown.heard !== report.heard) return false;
+  if (shown.heard !== report.heard || shown.onRequest !== report.onRequest) return false;
   const age = Date.parse(report.at) - Date.parse(shown.at);
   return age >= 0 && age < (shown.detail === report.detail ? 6 * hour : 30 * minute);
 }

@@ -130,14 +130,20 @@ async function readCluster(
     const list = await ports.listPools(read === 'all' ? 'consistent' : 'cache');
     memory.pools = { ...list, until: monotonic(ports.clock) + Math.ceil((24 + 12 * Math.random()) * timeouts.poll) };
   }
-  const { obeyed = [], selectedBy } = assignmentOf(node, memory.pools.pools);
+  const { obeyed = [], selectedBy, request } = assignmentOf(node, memory.pools.pools);
   const problem = problemWith(node, selectedBy, obeyed, memory.pools);
   if (problem === undefined) ports.problems?.clear('pools');
   else ports.problems?.report('pools', new ProblemError(problem));
   // A pool that cannot be read may name another Kubernetes version.
   const duties = (problem?.code === 'POOL_UNREADABLE' ? [] : obeyed).map((pool) => {
-    const { revision = '', isClaimed } = assignmentOf(node, [pool]);
-    return { work: workOf(pool, revision, nodeName), isClaimed, isPaused: pool.spec.paused === true };
+    const { revision = '', isClaimed, isClaimedOnRequest } = assignmentOf(node, [pool]);
+    return {
+      work: workOf(pool, revision, nodeName),
+      isClaimed,
+      isClaimedOnRequest,
+      isPaused: pool.spec.paused === true,
+      request: request?.pool === pool.metadata?.name ? request?.value : undefined,
+    };
   });
   return { node, duties, isConfirmed: read === 'all' };
 }

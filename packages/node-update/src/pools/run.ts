@@ -119,10 +119,22 @@ function saysToAsk({ metadata }: Node): boolean {
   return note !== undefined && !/^(?:asked$|agreed$|seen )/.test(note);
 }
 
+/**
+ * Such a run begins only if the host is still up to date, or a new version would get past the canaries. Otherwise the agent reports that
+ * answer, and the controller gives the node back.
+ */
+export const isFirstTryOnRequest = (node: Node, { isOnRequest, order }: Pick<PoolRun, 'isOnRequest' | 'order'>): boolean =>
+  isOnRequest === true && readiness(node).attempt?.target !== order.attempt.target;
+
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const asksToReboot = saysToAsk(node);
   const { isRecorded, recordPatch } = orderView(node, run.order);
   if (isRecorded) return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
+  if (isFirstTryOnRequest(node, run)) {
+    const answer = facts.answers.get(poolOf(run.work));
+    if (answer === undefined) return { do: 'ask', work: run.work };
+    if (answer.report.state === 'outdated') return save({ ...facts.journal, run: undefined });
+  }
   const body = readiness(node).result === undefined ? recordPatch() : undefined;
   return body === undefined ? save({ ...facts.journal, run: undefined }) : { do: 'patch', body };
 }
@@ -133,7 +145,8 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const answer = facts.answers.get(poolOf(run.work));
   if (answer === undefined) return { do: 'ask', work: run.work };
   const { report } = answer;
-  const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isUnfinished(facts));
+  const isDueAnyway = isUnfinished(facts) || run.request !== undefined;
+  const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isDueAnyway);
   if (isDue && run.step === 'ask') return goTo(facts, run, 'prepare');
   if (report.state === 'up-to-date') return goTo(facts, { ...run, report }, 'report');
   const patience = (bootID === run.order.attempt.bootID ? polls.settle : polls.settleAfterBoot) * timeouts.poll;
@@ -174,8 +187,10 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
   return save({ ...withCommand(facts, name, work), run: started });
 }
 
-const afterApply = ({ isRebootRequired }: PoolFacts, { work }: PoolRun): PoolRun['step'] =>
-  work.reboot === 'Always' || (work.reboot === 'IfRequired' && isRebootRequired === true) ? 'reboot' : 'verify';
+function afterApply({ isRebootRequired }: PoolFacts, { work, request }: PoolRun): PoolRun['step'] {
+  const isRequired = isRebootRequired === true || request !== undefined;
+  return work.reboot === 'Always' || (work.reboot === 'IfRequired' && isRequired) ? 'reboot' : 'verify';
+}
 
 /** A shell reports a child that SIGHUP, SIGKILL or SIGTERM ended by these exit codes. */
 export const wasKilled = ({ exitCode = 0, problem = '' }: CommandResult): boolean =>
@@ -219,10 +234,13 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
       `KUBELET_UNHEALTHY: the kubelet was not back within ${durationText(kubeletHealth)}: ${silence}; repair it, then retry`,
     );
   }
-  const notes = failure === undefined ? reportNotes(node, [{ pool: poolOf(run.work), report }]) : {};
   const end = endPatch(new Date(facts.now), failure);
-  const body = end !== undefined && due === 'result' ? withNotes(end, notes) : end;
-  return body === undefined ? finish(facts, run) : { do: 'patch', body };
+  if (end === undefined) return finish(facts, run);
+  if (failure !== undefined) return { do: 'patch', body: end };
+  const notes = due === 'result' ? reportNotes(node, [{ pool: poolOf(run.work), report }]) : {};
+  // One patch ends the attempt and its request, so no crash can repeat a request or swallow the next one.
+  const isServed = run.request !== undefined && node.metadata?.annotations?.[marks.updateRequest] === run.request;
+  return { do: 'patch', body: withNotes(end, { ...notes, ...(isServed && { [marks.updateRequest]: null }) }) };
 }
 
 /** Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent node keeps it for 50 seconds. */
@@ -241,8 +259,9 @@ function silenceOf({ kubelet, bootID, since, timeouts }: PoolFacts, run: PoolRun
 /** A failure ends a series of relapses, so that a retry runs. */
 function finish(
   { journal: { staged, success, unfinished, others }, now }: PoolFacts,
-  { work: { revision }, failure }: PoolRun,
+  { work: { revision }, failure, isOnRequest }: PoolRun,
 ): PoolAction {
   if (failure !== undefined) return save({ staged, unfinished, others });
+  if (isOnRequest === true) return save({ others, success });
   return save({ others, success: { revision, at: now, relapses: success?.revision === revision ? success.relapses : 0 } });
 }

@@ -22,7 +22,7 @@ export interface Work {
 }
 
 /** Raise it when `workOf` starts to read another policy key, and give that key's row in rollout the new level. */
-export const agentLevel = 4;
+export const agentLevel = 5;
 
 export const poolOf = ({ revision }: Pick<Work, 'revision'>): string => revision.split(':')[1] ?? '';
 

@@ -21,11 +21,11 @@ export const annotated = (node: Node, annotations: Readonly<Record<string, strin
   mergePatch(node, { metadata: { annotations } }) as Node;
 
 /** The node as the controller leaves it after a drain, without the marks of an earlier update. */
-export function drained(node: Node, one: InPlacePool, now = Date.UTC(2026, 0, 1)): Node {
-  const kept = Object.entries(node.metadata?.annotations ?? {}).filter(([key]) => /\/(host-report|staging)(\.|$)/.test(key));
+export function drained(node: Node, one: InPlacePool, now = Date.UTC(2026, 0, 1), round = '1'): Node {
+  const kept = Object.entries(node.metadata?.annotations ?? {}).filter(([key]) => /\/(host-report|staging|update-request)(\.|$)/.test(key));
   let result: Node = { ...plain, metadata: { ...plain.metadata, annotations: Object.fromEntries(kept) } };
   for (const event of ['template-changed', 'slot-granted', 'drained'] as const) {
-    const next = transitionNode(result, event, { now: new Date(now), target: `${revisionOf(one)}:1`, vocabulary: 'gep' });
+    const next = transitionNode(result, event, { now: new Date(now), target: `${revisionOf(one)}:${round}`, vocabulary: 'gep' });
     if (!next.ok) throw new Error(JSON.stringify(next));
     for (const { body } of next.patches) result = mergePatch(result, body) as Node;
   }

@@ -21,6 +21,8 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     isInstalling: false,
     hasChildren: false,
     isStopping: false,
+    /** Kills the agent before its effect with this number. */
+    killedAt: 0,
     /** The kubelet's Lease and health endpoint. The latter is no port if it is undefined. */
     renewal: (): string | undefined => undefined,
     isHealthy: (() => true) as (() => boolean) | undefined,
@@ -51,7 +53,8 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     command: ({ command, args }) => perform((command === 'sh' ? /(\w+)"$/.exec(args.join())![1] : command) as keyof Behaviour),
     beforeEffect: (effect) => {
       process.signal.throwIfAborted();
-      effects.push(effect);
+      if (effects.push(effect) === state.killedAt) process.abort();
+      process.signal.throwIfAborted();
     },
   });
   const online =
@@ -82,13 +85,14 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     /** Everything that changed the host, in order. */
     done,
     node,
+    effects,
     patches: () => effects.filter((effect) => effect === 'patch node').length,
     report: () => hostReportOf(node()),
     staging: () => stagingOf(node()).report,
     /** `successful`, or the failure's message. */
     result: () => node().metadata?.annotations?.[marks.updateFailureMessage] ?? readiness(node()).result,
     change: (change: (node: Node) => Node) => memory.setNode((now) => change(now!)),
-    drain: (one = first) => memory.setNode((now) => drained(now!, one, memory.now())),
+    drain: (one = first, round?: string) => memory.setNode((now) => drained(now!, one, memory.now(), round)),
     boot: (): void => {
       memory.reboot(`boot-${(boots += 1)}`);
       process.abort();

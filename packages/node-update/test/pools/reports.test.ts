@@ -19,7 +19,7 @@ describe('the host report', () => {
       state,
       detail,
       at: '2026-01-01T00:00:00.000Z',
-      agentLevel: 4,
+      agentLevel: 5,
       heard: '',
     });
   });
@@ -40,12 +40,12 @@ describe('the host report', () => {
     expect(host.report()?.state).toBe('outdated');
   });
 
-  it.each([undefined, 2, 5])('is written again at once if an agent of level %s wrote it', async (agentLevel) => {
+  it.each([undefined, 2, 6])('is written again at once if an agent of level %s wrote it', async (agentLevel) => {
     const host = createHost(pool());
     const report = { revision: revisionOf(pool()), state: 'outdated', at: '2026-01-01T00:00:00.000Z', agentLevel };
     host.change((node) => annotated(node, { [marks.hostReport]: JSON.stringify(report) }));
     await host.pass(1);
-    expect(host.report()).toEqual({ ...report, agentLevel: 4, heard: '' });
+    expect(host.report()).toEqual({ ...report, agentLevel: 5, heard: '' });
   });
 
   it('stays removed if its pool is deleted, although a cached list still has the pool', async () => {

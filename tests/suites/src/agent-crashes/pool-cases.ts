@@ -31,7 +31,14 @@ const rowsWithQuorum: readonly Row[] = [
   ['kill', 'agreed', 'before:run:systemctl:reboot:1', 'prepare ready apply agreed killed:reboot agreed boot successful'],
 ];
 
-const poolCase = ([ending, name, point, expected]: Row, twist?: 'outage' | 'quorum') => ({
+/** The host is up to date all along. */
+const rowsWithRequest: readonly Row[] = [
+  ['kill', 'request-recorded', 'after:PATCH:/api/v1/nodes/node-1:5', 'prepare ready killed:record apply boot successful'],
+  ['kill', 'request-reboot', 'after:run:systemctl:reboot:1', 'prepare ready apply killed:reboot boot successful'],
+  ['kill', 'request-reported', 'after:PATCH:/api/v1/nodes/node-1:6', 'prepare ready apply boot successful killed:report'],
+];
+
+const poolCase = ([ending, name, point, expected]: Row, twist?: 'outage' | 'quorum' | 'request') => ({
   name: `pool/${ending}/${name}`,
   run: async (setup: Setup): Promise<readonly string[]> => {
     let rollout: PoolRollout | undefined;
@@ -46,4 +53,5 @@ export const poolCases = [
   ...rows.map((row) => poolCase(row)),
   ...rowsWithOutage.map((row) => poolCase(row, 'outage')),
   ...rowsWithQuorum.map((row) => poolCase(row, 'quorum')),
+  ...rowsWithRequest.map((row) => poolCase(row, 'request')),
 ];

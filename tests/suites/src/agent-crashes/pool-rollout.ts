@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
-import { mergePatch } from '@gardener-inplace/api/helpers';
+import { annotationsOf, mergePatch } from '@gardener-inplace/api/helpers';
 import { paths } from '@gardener-inplace/node-agent';
 import { transitionNode } from '@gardener-inplace/node-state';
 import { assignmentOf, hostReportOf, readiness, stagingOf } from '@gardener-inplace/node-state/agent';
@@ -43,21 +43,26 @@ export class PoolRollout implements Driver {
 
   /**
    * @param twist `outage`: the API server is away from the start of `apply` until a while after the reboot. `quorum`: the agent has to ask
-   * before it reboots.
+   * before it reboots. `request`: the host is up to date, and the node has a request.
    */
   constructor(
     private readonly machine: Machine,
-    private readonly twist?: 'outage' | 'quorum',
+    private readonly twist?: 'outage' | 'quorum' | 'request',
   ) {
     const { configFile, disk, server, cluster } = machine;
     const config = { inPlacePools: true, nodeName, root: disk.root, kubeconfig: agentKubeconfig, systemctl: ['test-systemctl'] };
     writeFileSync(configFile, JSON.stringify(config));
     server.store.put(resources.inPlacePools, pool);
     this.#revision = assignmentOf(cluster.node, [pool]).revision!;
+    if (twist === 'request') {
+      machine.host.boot('1.1.0', false);
+      this.#patch({ metadata: { annotations: { [marks.updateRequest]: 'true' } } });
+    }
     server.onWrite(({ resource, before, after }) => {
       if (resource.plural !== 'nodes') return;
       const [was, is] = [readiness(before as Node), readiness(after as Node)];
       if (is.result !== was.result || is.attempt?.ended !== was.attempt?.ended) this.events.push(is.result ?? 'no result');
+      if (is.result !== undefined && marks.updateRequest in annotationsOf(after as Node)) this.problems.push('the request is still there');
     });
   }
 
@@ -130,7 +135,7 @@ export class PoolRollout implements Driver {
     for (const event of events) {
       const next = transitionNode(this.machine.cluster.node, event, {
         now: new Date(now),
-        target: `${this.#revision}:1`,
+        target: `${this.#revision}:${this.twist === 'request' ? '0+1' : '1'}`,
         vocabulary: 'gep',
       });
       if (!next.ok) throw new Error(JSON.stringify(next));
