@@ -2,7 +2,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import { type Obstacle, readMarks } from '@gardener-inplace/node-state/internal';
-import { hasOpenAttempt, type Refusal, successTime } from '../node/history.js';
+import { hasOpenAttempt, type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
 import { type Harm, isAboutAll } from './record/harm.js';
 
@@ -112,6 +112,9 @@ export const kernelOf = ({ node }: RolloutNode): string | undefined => node.stat
 
 export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean => selection === 'by-person';
 
+/** Whether the node waits for the rollout's version, and not only for a requested update. */
+export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean => state === 'waiting' && isOnRequest !== true;
+
 /** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
 export const mayBeCalledOff = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
 
@@ -128,7 +131,9 @@ export interface Setback extends Refusal {
 
 /** The harm after which the node's update may have been undone. An update before the harm was answered may have brought the same again. */
 export const harmsSince = (harms: readonly Harm[], { marks }: RolloutNode): readonly Harm[] =>
-  harms.filter(({ isAnswered, seenAt }) => isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0));
+  wasUpdatedOnRequest(marks)
+    ? harms
+    : harms.filter(({ isAnswered, seenAt }) => isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0));
 
 /** Whether the node itself has shown such harm, so that it vouches for nothing. */
 export const hasShownHarm = (harms: readonly Harm[], each: RolloutNode): boolean =>

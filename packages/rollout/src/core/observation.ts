@@ -1,9 +1,10 @@
 import { marks, type Pod } from '@gardener-inplace/api';
+import { parseRequestTarget } from '@gardener-inplace/node-state/internal';
 import { skippedDelay } from '../node/load-balancers.js';
 import { nameOf } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
 import { timeOf, timestamp } from '../objects/time.js';
-import { nodeInState, type RolloutNode } from './node.js';
+import { awaitsVersion, nodeInState, type RolloutNode } from './node.js';
 import { harmsInNewRollout } from './observe/harms.js';
 import { knownVersions } from './observe/known-versions.js';
 import { followProof } from './proof/canaries.js';
@@ -98,9 +99,16 @@ export function memoryOf({ isStanding }: Pick<StartContext, 'isStanding'>, progr
   return { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt: isStanding === true ? lastEndedAt : undefined };
 }
 
+/** A node that has finished only a requested update asks for the first time. */
+function asksAgain(each: RolloutNode | undefined): boolean {
+  if (each === undefined || !awaitsVersion(each)) return false;
+  const request = parseRequestTarget(each.marks.lastUpdate);
+  return request === undefined || request.base === each.target;
+}
+
 /** A node that had finished needs an update again, so the pool was changed once more. */
 const wasChangedAgain = ({ nodeNamed }: StartContext, { lastWave, canaries, running }: RolloutProgress): boolean =>
-  [...lastWave, ...canaries].some((name) => nodeNamed(name)?.state === 'waiting' && !running.some((each) => each.name === name));
+  [...lastWave, ...canaries].some((name) => asksAgain(nodeNamed(name)) && !running.some((each) => each.name === name));
 
 /** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
 const withoutKeptSlots = ({ nodeNamed }: StartContext, progress: RolloutProgress): readonly Track[] =>
@@ -124,7 +132,10 @@ function withKeptSlots(context: StartContext, { tracks, keptSlots }: Tracking, z
   for (const [name, { isFailed }] of keptSlots) {
     const found = context.nodeNamed(name);
     const node = found?.node ?? { metadata: { name, labels: { [marks.zone]: zone ?? '' } } };
-    changed.set(name, nodeInState(node, isFailed ? 'failed' : 'updating', found?.selection));
+    changed.set(name, {
+      ...nodeInState(node, isFailed ? 'failed' : 'updating', found?.selection),
+      isOnRequest: found?.isOnRequest === true,
+    });
   }
   const nodes = [...context.nodes.filter(({ node }) => !changed.has(nameOf(node))), ...changed.values()];
   return { ...context, nodes, nodeNamed: (name) => changed.get(name) ?? context.nodeNamed(name) };
@@ -139,7 +150,9 @@ function observeNodes({ nodes, nodeNamed, time, rules }: StartContext, progress:
     const found = nodeNamed(name);
     if (found?.state !== 'done') return [];
     const ended = Math.min(time, timeOf(found.endedAt) ?? time);
-    const duration = since === undefined ? 0 : ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay);
+    // A requested update has nothing to install, or was withdrawn.
+    const duration =
+      since === undefined || found.isOnRequest === true ? 0 : ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay);
     return [{ name, ended, grace, duration }];
   });
   if (finished.length === 0) return { ...progress, running };

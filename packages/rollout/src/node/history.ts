@@ -1,6 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import type { NodeMarks, NodeState } from '@gardener-inplace/node-state';
+import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { isoTime } from '../objects/time.js';
 
 /** Milliseconds since the epoch. */
@@ -25,9 +26,14 @@ export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined => up
 
 /** When the last update of a released node ended. A slot that was given back has no end. Without a claim, only Gardener's condition does. */
 export function successTime(found: NodeMarks): number | undefined {
+  // A request that was given back leaves the node with the update that it had.
+  if (isRequestTarget(found.lastUpdate)) return Date.parse(found.attempt?.ended ?? '') || undefined;
   const { begun = 0, ended = 0 } = lastUpdateTimes(found) ?? {};
   return ended > begun ? ended : (found.reason === 'UpdateSuccessful' && Date.parse(found.reasonSince ?? '')) || undefined;
 }
+
+/** Whether the node's latest update was only due to a request, whatever the node waits for now. */
+export const wasUpdatedOnRequest = ({ attempt }: NodeMarks): boolean => isRequestTarget(attempt?.target);
 
 /** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
 export function hasOpenAttempt(found: NodeMarks): boolean {

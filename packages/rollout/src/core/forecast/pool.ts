@@ -191,6 +191,7 @@ export class SimulatedPool {
     const back = {
       ...nodeInState(node, 'done', selection),
       hasTarget: again === undefined,
+      isOnRequest: each.isOnRequest === true,
       group,
       isDown,
       isApplied,

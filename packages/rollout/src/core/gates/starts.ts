@@ -192,7 +192,7 @@ function recordStarts(
     ...next,
     running,
     // Without waves, one finished node is kept to recognise a new rollout by.
-    lastWave: rules.hasWaves ? [] : progress.lastWave.slice(-1),
+    lastWave: rules.hasWaves ? [] : progress.lastWave.filter((name) => !start.includes(name)).slice(-1),
     ...workloadsOf(isWaitedFor ? start.flatMap(podsOn) : [], isWaitedFor ? pods : [], arePodsMissed ? progress : noProgress),
     unseenSince: undefined,
     ...remembered,

@@ -4,7 +4,7 @@ import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { timeOf, timestamp } from '../../objects/time.js';
-import type { RolloutNode } from '../node.js';
+import { awaitsVersion, type RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -121,7 +121,7 @@ function findingsOn(
   if (state === 'waiting' && track === undefined && !wasIll && !isStanding && progress.exposed === undefined) return [];
   const testimonies = witnesses
     .against(name, track)
-    .filter(({ pod, stage }) => (isCompared || !belongsToNode(pod)) && (state !== 'waiting' || wasIll || stage === 'failed'));
+    .filter(({ pod, stage }) => (isCompared || !belongsToNode(pod)) && (!awaitsVersion(each) || wasIll || stage === 'failed'));
   const worse = track?.state === 'waiting' && wasIll ? worseIn(context, witnesses, track, each)[0] : undefined;
   const ofNode = isSettled && keptSlot ? failed(`it ${keptSlot.cause}`, keptSlot.subjects) : failed(worse?.text);
   const rejection = isCanary && track ? rejectionProblem(witnesses.judged(name, track), Date.parse(track.startedAt), time) : undefined;

@@ -4,7 +4,7 @@ import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
 import { findCondition, isReady, lazy, own } from '../../objects/helpers.js';
 import { day, timeOf } from '../../objects/time.js';
-import { kernelOf, type RolloutNode } from '../node.js';
+import { awaitsVersion, kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { exposedIn } from './exposed.js';
@@ -49,7 +49,7 @@ export function knownVersions(context: StartContext, progress: RolloutProgress, 
   const touched = new Set(tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name));
   const byName = lazy(() => new Map(members.map((each) => [each.name, each])));
   const newKernels = lazy(() => new Set(members.filter((each) => each.isOfThisRollout === true).map(kernelOf)));
-  const oldKernels = lazy(() => new Set(members.filter(({ state }) => state === 'waiting').map(kernelOf)));
+  const oldKernels = lazy(() => new Set(members.filter(awaitsVersion).map(kernelOf)));
   const needsNone = ({ state }: RolloutNode): boolean => state === 'done' || state === 'leaving';
   /** The creation of the oldest node that has needed the update. A node that is no younger cannot have joined with it. */
   const beforeVersion = lazy(() =>
@@ -73,15 +73,20 @@ export function knownVersions(context: StartContext, progress: RolloutProgress, 
   function isOld(name: string): boolean {
     const each = byName().get(name);
     if (each === undefined || !isUnsuspected(each)) return false;
-    return needsNone(each) ? hasYetToAsk(each) : each.state === 'waiting' || each.isUntouched === true;
+    if (needsNone(each)) return hasYetToAsk(each);
+    return each.isOnRequest !== true && (each.state === 'waiting' || each.isUntouched === true);
   }
 
   const isUnknown = (each: RolloutNode): boolean =>
     each.state === 'done' && isUnsuspected(each) && !isRecent(context, each) && !hasYetToAsk(each);
 
+  const hasNewVersion = lazy(() => members.some((each) => each.state === 'done' && each.isOnRequest !== true && isRecent(context, each)));
+  const mayLackVersion = (each: RolloutNode): boolean =>
+    isUnknown(each) || (each.isOnRequest === true && each.isOfThisRollout !== true && hasNewVersion());
+
   return {
     isOld,
-    isNew: (each) => each.state === 'done' && !isOld(each.name) && !(isStanding && isUnknown(each)),
+    isNew: (each) => each.state === 'done' && !isOld(each.name) && !(isStanding && mayLackVersion(each)),
     mayBeNew: (each) => isUnknown(each) && newKernels().has(kernelOf(each)),
   };
 }

@@ -1,6 +1,6 @@
 // Applications break for reasons of their own. So one that has run well on the version for long enough no longer testifies against it.
 import type { Pod } from '@gardener-inplace/api';
-import { successTime } from '../../node/history.js';
+import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady, own } from '../../objects/helpers.js';
 import { landedAt } from '../../objects/pod-status.js';
 import { timeOf } from '../../objects/time.js';
@@ -37,7 +37,11 @@ function recentUpdates(context: StartContext): readonly Update[] {
   const lastByKernel = new Map<string | undefined, number>();
   for (const { node, endedAt } of found)
     if (node.isOfThisRollout === true) lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
-  return found.map(({ node, endedAt }) => ({ node, endedAt, covers: node.isOfThisRollout ? lastByKernel.get(kernelOf(node))! : endedAt }));
+  return found.map(({ node, endedAt }) => ({
+    node,
+    endedAt,
+    covers: node.isOfThisRollout && !node.isOnRequest ? lastByKernel.get(kernelOf(node))! : endedAt,
+  }));
 }
 
 /** The last time at which the pod is known to have been well. */
@@ -71,7 +75,10 @@ export function provenWorkloads(context: StartContext, progress: RolloutProgress
   // A node that is set aside is not watched, so its harm would not show.
   const vouches = (each: RolloutNode): boolean =>
     !soaking.includes(each.name) && !setAside?.has(each.name) && own(ill, each.name) === undefined && !hasShownHarm(harms, each);
+  const hasNewVersion = updates.some(({ node }) => !wasUpdatedOnRequest(node.marks));
   for (const { node, endedAt, covers } of updates) {
+    // A node that was updated on request may not have the version of the others.
+    if (wasUpdatedOnRequest(node.marks) && hasNewVersion) continue;
     if (time - endedAt < needed || !vouches(node)) continue;
     // A person who takes the version off one host may do so on all that had it then.
     const harmed = harmsSince(harms, node).map(({ subject }) => subject);

@@ -1,7 +1,7 @@
 // Which nodes are the canaries. They change when one leaves, after a control plane canary, and after harm.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
-import { automatic, isByPerson } from '../node.js';
+import { automatic, awaitsVersion, isByPerson } from '../node.js';
 import type { Health } from '../observe/illness.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
@@ -23,6 +23,7 @@ export function followProof(given: StartContext, context: StartContext, before: 
     !setAside?.has(name) &&
     retrialNode(tried) !== name &&
     nodeNamed(name)?.state !== 'waiting' &&
+    nodeNamed(name)?.isOnRequest !== true &&
     nodeNamed(name)?.selection !== 'by-person';
   const kept = tried.canaries.filter(serves);
   const gone = tried.canaries.filter((name) => !kept.includes(name));
@@ -63,7 +64,7 @@ function followSuccessor({ rules, nodes, nodeNamed }: StartContext, progress: Ro
   const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
   if (each === undefined || isGivenBack || !needsSuccessor(health)) return { ...progress, successor: undefined };
   const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
-  const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(({ state }) => state === 'waiting');
+  const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? after : progress;
   const isDue = each.state !== 'waiting' && !isByPerson(each) && runningTrial(progress) === undefined;
   return isDue ? beginAgain(after, [each.name]) : progress;
@@ -79,7 +80,7 @@ export function missingCanaries(context: StartContext, progress: RolloutProgress
   if (!hasSoaked(progress, rules)) return rules.canary - canaries.length;
   // A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own.
   const areControlPlane = canaries.length > 0 && !canaries.some((name) => isWorker(context, name));
-  return areControlPlane && nodes.some(({ state, node }) => state === 'waiting' && !isControlPlaneNode(node)) ? rules.canary : undefined;
+  return areControlPlane && nodes.some((each) => awaitsVersion(each) && !isControlPlaneNode(each.node)) ? rules.canary : undefined;
 }
 
 export const isCanaryNext = (seen: ProofFacts): boolean =>
@@ -92,17 +93,18 @@ function withCanaries(context: StartContext, progress: RolloutProgress, started:
   return workers.length > 0 ? beginAgain(progress, workers) : progress;
 }
 
-/** Gives the nodes that start now their roles. A person's node is no canary, and tries none. */
+/** Gives the nodes that start now their roles. A person's node is no canary, and tries none. A requested update proves nothing. */
 export function withRoles(seen: ProofFacts, progress: RolloutProgress, started: readonly string[], isRetrial: boolean): RolloutProgress {
   const { context } = seen;
   const ours = started.filter((name) => !isByPerson(context.nodeNamed(name)!));
   if (isRetrial && ours[0] !== undefined) return withRetrial(seen, progress, ours[0]);
   const isTrial = dueTrial(context, progress, seen);
   const tried = isTrial && ours.find(isTrial);
+  const getsVersion = (name: string): boolean => context.nodeNamed(name)!.isOnRequest !== true;
   return {
-    ...withCanaries(context, progress, ours),
+    ...withCanaries(context, progress, ours.filter(getsVersion)),
     ...(tried !== undefined && { trial: { node: tried } }),
-    ...(needsSuccessor(seen) && { successor: started[0] }),
+    ...(needsSuccessor(seen) && { successor: started.find(getsVersion) }),
   };
 }
 

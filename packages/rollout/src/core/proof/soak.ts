@@ -1,9 +1,8 @@
 import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
-import { nameOf } from '../../objects/helpers.js';
 import { minute, timeOf, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
-import { automatic, type RolloutNode } from '../node.js';
+import { automatic, awaitsVersion, type RolloutNode } from '../node.js';
 import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -63,7 +62,7 @@ function followChecks(
 
 /** Whether the policy asks for more canaries, and a node is left that could be one. */
 export const areMoreDue = ({ rules, nodes, setAside }: StartContext, canaries: readonly string[]): boolean =>
-  canaries.length < rules.canary && automatic(nodes).some(({ state, node }) => state === 'waiting' && !setAside?.has(nameOf(node)));
+  canaries.length < rules.canary && automatic(nodes).some((each) => awaitsVersion(each) && !setAside?.has(each.name));
 
 /** Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would never come on a busy node. */
 export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>

@@ -42,6 +42,10 @@ export const retrialNode = ({ trial }: Stored = {}): string | undefined => (tria
 /** The canaries, until a trial has ended. */
 export const untriedCanaries = ({ canaries = [], trial }: Stored = {}): readonly string[] => (trial?.outcome === undefined ? canaries : []);
 
+/** Whether the drain of another node has tried the canaries. */
+export const wereCanariesTried = ({ canaries = [], trial }: Stored): boolean =>
+  trial?.outcome !== undefined && !canaries.includes(trial.node);
+
 /** Whether harm has to be answered by another node than this one. */
 export const waitsForSuccessor = ({ harms, successor }: Stored, node: string): boolean =>
   unanswered(harms).length > 0 && successor !== node;

@@ -35,7 +35,7 @@ const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): reado
 
 /** After harm, only the canaries are known to have the version. */
 function provingNodes({ canaries }: RolloutProgress, { updated, harms }: Health): readonly RolloutNode[] {
-  return harms === undefined ? updated : updated.filter(({ name }) => canaries.includes(name));
+  return updated.filter(({ name, isOnRequest }) => (harms === undefined ? isOnRequest !== true : canaries.includes(name)));
 }
 
 const triedWorkloads = (context: StartContext, progress: RolloutProgress, health: Health): ReadonlySet<string> =>
@@ -70,9 +70,12 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of the workers' pods.
   const isTelling = (name: string) => !canaries.includes(name) && !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
   const isOver = trial?.outcome !== undefined && isTelling(trial.node);
-  if (context.rules.canary === 0 || isOver || health.updated.length === 0) return undefined;
+  if (context.rules.canary === 0 || isOver || health.updated.every(({ isOnRequest }) => isOnRequest)) return undefined;
   const tried = lazy(() => triedWorkloads(context, progress, health));
+  // A requested drain before the soak would use up the trial of canaries that are yet to come.
+  const isEarly = (name: string): boolean => context.nodeNamed(name)!.isOnRequest === true && !hasSoaked(progress, context.rules);
   return (name: string): boolean =>
+    !isEarly(name) &&
     (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) &&
     witnessesOn(context, name).some((pod) => !tried().has(witnessKey(pod)));
 }
@@ -140,6 +143,10 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   const { rules, nodeNamed, podsOn, podSelector, time, now } = context;
   if (trial === undefined || (rules.canary === 0 && trial.givesBack !== true)) return undefined;
   const each = nodeNamed(trial.node);
+  // A request does not take back a trial that has ended, and its withdrawal does not end one.
+  const isRequested = each?.isOnRequest === true;
+  if (isRequested && trial.outcome !== undefined && trial.givesBack !== true) return trial;
+  if (isRequested && each.state === 'done') return undefined;
   if (each?.state === 'waiting' && each.isPending !== true) return undefined;
   if (trial.outcome !== undefined) return trial;
   if (each === undefined || each.state === 'failed') return undefined;

@@ -126,12 +126,19 @@ export interface PoolWarning {
      */
     | 'POLICY_UNKNOWN'
     /**
+     * A node has a request for an update that cannot run: it does not name a pool of the node, the agent is too old, or the kubelet is
+     * newer than the pool's version. Fix: Follow the message, or withdraw the request.
+     */
+    | 'REQUEST_IGNORED'
+    /**
      * `roll` may not evict pods, so it only selects nodes. Gardener drains them, and deletes the pods that it cannot evict in time. Fix:
      * Grant `roll` the RBAC permissions that `kubectl inplace manifests conductor` prints.
      */
     | 'SELECTS_ONLY'
     /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
     | 'SET_ASIDE'
+    /** A person or a repair tool has requested the update of a node. The message says what it waits for. */
+    | 'UPDATE_REQUESTED'
     /**
      * A workload failed on an earlier version, and then had no pod for seven days. Later versions are rolled out without waiting for it.
      * Fix: If you deploy the workload again, check that it runs.
@@ -139,7 +146,7 @@ export interface PoolWarning {
     | 'WORKLOAD_GONE';
   readonly detail: string;
   readonly help: string;
-  /** For `FITS_NO_WINDOW`: all nodes that it is about. */
+  /** For `FITS_NO_WINDOW` and requests: all nodes that it is about. */
   readonly nodes?: readonly string[];
 }
 

@@ -38,7 +38,7 @@ function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   const wasDown = Date.parse(changedAt) > Date.parse(annotationsOf(each.node)[marks.waitingSince] ?? '');
   const cause = wasDown
     ? "it has been down meanwhile, so something else may have rebooted it without a drain, such as the host's own updater"
-    : 'the pool has changed, or something else has updated or rebooted the host';
+    : 'a request was withdrawn, the pool has changed, or something else has updated or rebooted the host';
   return { ...decision, why: `the node is up to date although the pool has not updated it: ${cause}` };
 }
 

@@ -129,7 +129,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   const { progress, blocker, drains } = starts();
   const isSpared = drains.fixes.includes(name) || drains.retrial === name;
   if ((progress?.ill ?? drains.harm) !== undefined && !isSpared) return true;
-  if (progress !== undefined && waitsForSuccessor(progress, name) && !isSpared) return true;
+  if (progress !== undefined && waitsForSuccessor(progress, name) && !isSpared && each.isOnRequest !== true) return true;
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) return true;
   if (isByPerson(each)) return false;
   const context = { rules: rules(), shootInfo: cluster.shootInfo, podsOn, now, time: Date.parse(now) };

@@ -33,19 +33,25 @@ export interface NodesRecord extends PoolRecord {
   readonly id?: string | undefined;
   /** The last generation of an InPlacePool that has been complete. */
   readonly completed?: number | undefined;
+  /** The round of an InPlacePool is over, and only requested updates keep the rollout open. */
+  readonly onlyRequests?: true | undefined;
   /** What a standing pool keeps between its rounds. */
   readonly memory?: PoolMemory | undefined;
   /** Since when an InPlacePool waits for a slot that other pools use, and which pools those are. */
   readonly queued?: { readonly since: string; readonly behind: readonly string[] } | undefined;
 }
 
-export function formatNodesRecord({ startedAt, id, completed, memory, queued, ...record }: NodesRecord, isAuto: boolean): string {
+export function formatNodesRecord(
+  { startedAt, id, completed, onlyRequests, memory, queued, ...record }: NodesRecord,
+  isAuto: boolean,
+): string {
   const { progress, stall, ...slots } = JSON.parse(formatRecord(record)) as PoolRecord;
   return JSON.stringify({
     version: 1,
     startedAt,
     id,
     completed,
+    onlyRequests,
     ...slots,
     [isAuto ? 'progress' : progressByHand]: progress,
     memory,
@@ -61,7 +67,7 @@ export function parseNodesRecord(stored: string): NodesRecord | undefined {
   const value = parseJson(stored);
   const record = wholeRecordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
-  const { startedAt, id, completed, memory, queued } = value;
+  const { startedAt, id, completed, onlyRequests, memory, queued } = value;
   if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) return undefined;
   return {
     ...record,
@@ -70,6 +76,7 @@ export function parseNodesRecord(stored: string): NodesRecord | undefined {
     startedAt: typeof startedAt === 'string' && isMoment(startedAt) ? startedAt : undefined,
     id: typeof id === 'string' ? id : undefined,
     completed: typeof completed === 'number' ? completed : undefined,
+    onlyRequests: onlyRequests === true || undefined,
   };
 }
 

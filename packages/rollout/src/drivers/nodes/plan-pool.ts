@@ -68,6 +68,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, {
     completed,
     queued: queuedOf(found, selection),
+    onlyRequests: (found.onlyRequests && !isComplete) || undefined,
   });
   const usable =
     rollout.driver.unreadable === undefined
@@ -107,7 +108,8 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
       return summary.report().nodes;
     },
     get warnings() {
-      return summary.report().warnings;
+      const { nodes, warnings } = summary.report();
+      return [...warnings, ...found.requests.warnings(nodes)];
     },
   };
 }
@@ -120,9 +122,11 @@ function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string)
 }
 
 /** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
-const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf }: PoolRollout): readonly Decision[] =>
+const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf, requests }: PoolRollout): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, node, phase, marks: found } = each;
+    const endOfRequest = requests.whyCalledOff(each);
+    if (endOfRequest !== undefined) return giveBack(rollout, node, endOfRequest);
     const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
     const doubt = unknown(name);
     const overlap = doubt?.code === 'POOL_OVERLAP' ? doubt : undefined;

@@ -73,7 +73,7 @@ export function planOf(
   found: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
   summary: Summary,
-  ofPool?: Pick<NodesRecord, 'completed' | 'queued'>,
+  ofPool?: Pick<NodesRecord, 'completed' | 'queued' | 'onlyRequests'>,
 ) {
   const { rollout, record, left } = found;
   const { now } = rollout;

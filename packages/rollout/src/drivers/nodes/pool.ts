@@ -2,7 +2,7 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
+import { poolView } from '@gardener-inplace/node-state/agent';
 import {
   decodeNode,
   parseTarget,
@@ -34,12 +34,16 @@ import {
   answerOf,
   askedSince,
   hasDiedLate,
+  hasRoundEnded,
   hasRun,
+  hostStateOf,
+  isRoundSettled,
   oldAgentOn,
   overlapOn,
   patchesAhead,
   targetOf,
 } from './reports.js';
+import { requestsOf } from './requests.js';
 import { recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
@@ -69,7 +73,7 @@ function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[
     const [complete, stuck, setAside] = [findCondition(other, 'Complete'), findCondition(other, 'Blocked'), setAsideOf(other, nodes)];
     const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
     const isDue = (node: Node) =>
-      hostReportOf(poolView(node, name).node)?.state !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
+      hostStateOf(poolView(node, name).node) !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
     if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
       return stuck?.status === 'True'
         ? wait(`and needs a person (${quoted(stuck.message ?? '')})`)
@@ -127,6 +131,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const answerFor = (node: Node): Answer =>
     overlapOf(node) ?? (hasJoinedAhead(node) ? 'up-to-date' : (oldAgentOn(node, toAnswer) ?? answerOf(node, wanted, now)));
   const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
+  const requests = requestsOf(
+    { pool, pools: [pool, ...rivals], revision, stored: { ...memory, ...record?.progress }, setAside, answers },
+    all,
+  );
   const unknown = (node: string): Blocker | undefined => {
     const answer = answers.get(node) ?? notSelected(node);
     return typeof answer === 'string' ? undefined : answer;
@@ -146,12 +154,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
   const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
   const useOf = (node: string) => sharing?.useOf(node);
-  const target = targetOf(revision, record, [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)], outdated);
+  const ours = [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)];
+  const target = targetOf(revision, record, ours, outdated);
   // Another pool has the node, or has marked it last and we have no use for it. Its marks are that pool's to change.
   function isForeign(node: Node): boolean {
     const [each, notes] = [nameOf(node), annotationsOf(node)];
     const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
-    const isWanted = (answers.get(each) === 'outdated' && !setAside.has(each)) || own(record?.selected, each) !== undefined;
+    const isOutdated = answers.get(each) === 'outdated' || requests.due.has(each);
+    const isWanted = (isOutdated && !setAside.has(each)) || own(record?.selected, each) !== undefined;
     return useOf(each) !== undefined || (!isWanted && sharing!.rivalsOn(each).some((rival) => rival.name === owner));
   }
   const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
@@ -183,7 +193,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isSuspect = (node: Node): boolean => hasRun(node, target) && !hasDiedLate(seen(node), wanted);
   const silenced = members.find((node) => unknown(nameOf(node)) && isSuspect(node) && !setAside.has(nameOf(node)));
   const { blocker: awaited, isPlanned = false } = awaitedPool(snapshot, all) ?? {};
-  const silence = silenced && record?.startedAt !== undefined ? unknown(nameOf(silenced)) : undefined;
+  const silence = silenced && !hasRoundEnded(record) ? unknown(nameOf(silenced)) : undefined;
+  const hasRequests = requests.due.size > 0 || record?.onlyRequests === true;
+  const onlyRequests = hasRequests && outdated.length === 0 && silence === undefined && isRoundSettled(record, ours);
   const halt = silenced && silence ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` } : awaited;
   const updateStrategy = pool.spec.orchestrationType === 'Manual' ? 'ManualInPlaceUpdate' : 'AutoInPlaceUpdate';
   const isPaused = pool.spec.paused === true;
@@ -206,12 +218,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isWithheld = each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
     const isDone =
-      answer === 'up-to-date' ||
+      (answer === 'up-to-date' && !requests.due.has(each.name)) ||
       (!isKnown && (hasRun(each.node, target) || (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
+    const requested = requests.factsOf(each, onlyRequests ? undefined : target);
     return {
       ...each,
+      isOnRequest: requested.isOnRequest,
       ...((useOf(each.name) ?? 'canary') !== 'canary' && { isLent: true, isAvailable: false, isWorking: false }),
-      target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? target : undefined,
+      target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? (requested.target ?? target) : undefined,
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
       isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),
@@ -261,6 +275,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     policy,
     invalid,
     leftAlone: [...leftAlone],
+    requests,
+    onlyRequests,
     sharing,
     foreign,
     unknown,

@@ -2,7 +2,15 @@
 import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
 import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
-import { decodeNode, formatTarget, parseTarget, readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  formatTarget,
+  isRequestTarget,
+  parseRequestTarget,
+  parseTarget,
+  readMarks,
+  withoutConflicts,
+} from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';
@@ -73,6 +81,12 @@ export function unheardSince(node: Node): number | undefined {
     : Date.parse(latest.slice(latest.lastIndexOf('@') + 1)) || undefined;
 }
 
+/** What the host itself has said. requests.ts decides what follows from a request. */
+export function hostStateOf(node: Node) {
+  const report = hostReportOf(node);
+  return report?.onRequest === true ? 'up-to-date' : report?.state;
+}
+
 export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }: Wanted, now: string): Answer {
   const [name, report] = [nameOf(node), hostReportOf(node)];
   if (report?.revision !== revision) {
@@ -87,10 +101,11 @@ export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }:
   if (Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay || isUnanswered(node, now))
     return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);
   if (report.state === 'error') return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
-  if (report.state === 'outdated' || kubernetesVersion === undefined) return report.state;
+  if (report.state === 'outdated' && report.onRequest !== true) return 'outdated';
+  if (kubernetesVersion === undefined) return 'up-to-date';
   const kubelet = node.status?.nodeInfo?.kubeletVersion ?? '';
   const order = orderVersions(kubelet, kubernetesVersion);
-  if (order.ok && order.value === 0) return report.state;
+  if (order.ok && order.value === 0) return 'up-to-date';
   const cause = `on ${name}, upToDate exits with 0, but the kubelet reports ${quoted(kubelet || 'no version')} instead of ${kubernetesVersion}`;
   return Date.parse(now) - Date.parse(report.at) < kubeletDelay
     ? blocked('NO_REPORT', cause, { shownAs: 'STARTING', help: 'wait for the kubelet' })
@@ -143,7 +158,35 @@ export function oldAgentOn(node: Node, needs: ReturnType<typeof agentNeeds>): Bl
 /** Whether the agent has run the commands for this target to their end. */
 export function hasRun(node: Node, target: string): boolean {
   const { attempt } = readMarks(node);
+  if (parseRequestTarget(attempt?.target)?.base === target) return true;
   return attempt?.target === target && attempt.ended !== undefined;
+}
+
+const claimsOfRounds = (nodes: readonly Node[]) =>
+  nodes.flatMap((node) => {
+    const target = readMarks(node).claim?.target;
+    return isRequestTarget(target) ? [] : (parseTarget(target) ?? []);
+  });
+
+/** Whether a node holds a slot, other than on request. */
+const isRoundBusy = (record: NodesRecord, nodes: readonly Node[]): boolean =>
+  claimsOfRounds(nodes).length > 0 || Object.values(record.selected).some(({ target }) => !isRequestTarget(target));
+
+/** Whether the nodes that the round has updated have nothing left to prove. */
+function isRoundProven({ progress = noProgress, selected }: NodesRecord, nodes: readonly Node[]): boolean {
+  const { tracked = [], canaries } = progress;
+  const latestSlotOf = (name: string): string | undefined =>
+    own(selected, name)?.target ?? readMarks(nodes.find((node) => nameOf(node) === name) ?? {}).lastUpdate;
+  const areBack = tracked.every(({ name, state }) => state === 'back' || isRequestTarget(latestSlotOf(name)));
+  return areBack && (canaries.length === 0 || stageOfSoak(progress) === 'passed');
+}
+
+export const hasRoundEnded = (record: NodesRecord | undefined): boolean => record?.startedAt === undefined || record.onlyRequests === true;
+
+/** Whether a round in which no host asks for the update would be over, if there were no requests. */
+export function isRoundSettled(record: NodesRecord | undefined, nodes: readonly Node[]): boolean {
+  if (record === undefined) return claimsOfRounds(nodes).length === 0;
+  return !isRoundBusy(record, nodes) && (hasRoundEnded(record) || isRoundProven(record, nodes));
 }
 
 /**
@@ -151,14 +194,13 @@ export function hasRun(node: Node, target: string): boolean {
  * ended, or needs it again while that round only waits for nodes that cannot start.
  */
 export function targetOf(revision: string, record: NodesRecord | undefined, nodes: readonly Node[], outdated: readonly Node[]): string {
-  const claims = nodes.flatMap((node) => parseTarget(readMarks(node).claim?.target) ?? []);
+  const claims = claimsOfRounds(nodes);
   // Another round would retry the nodes that have failed.
   const stored = [parseTarget(record?.templateHash), ...claims].find((each) => each?.revision === revision);
   if (stored === undefined) return formatTarget(revision, 1);
   const target = formatTarget(revision, stored.round);
-  if (record === undefined || claims.length + Object.keys(record.selected).length > 0) return target;
-  const { tracked = [], canaries } = record.progress ?? noProgress;
-  const isProven = tracked.every(({ state }) => state === 'back') && (canaries.length === 0 || stageOfSoak(record.progress) === 'passed');
-  const isNew = outdated.some((node) => record.startedAt === undefined || (isProven && hasRun(node, target)));
+  if (record === undefined || isRoundBusy(record, nodes)) return target;
+  const isProven = isRoundProven(record, nodes);
+  const isNew = outdated.some((node) => hasRoundEnded(record) || (isProven && hasRun(node, target)));
   return isNew ? formatTarget(revision, stored.round + 1) : target;
 }
