@@ -37,6 +37,9 @@
     NOT_FAILED:
       meaning: '`retry` was given a node whose update has not failed.'
       fix: Run `kubectl inplace explain NODE`.
+    REQUEST_REFUSED:
+      meaning: '`request` was given a node that no InPlacePool can update on request, or `--undo` came after the end of the drain.'
+      fix: Follow the help in the message.
     NOT_SUPPORTED:
       meaning: The program that runs the pool with `runNodeRollout` does not support this command.
       fix: Follow the help in the message.

@@ -151,6 +151,22 @@ export const steering: CommandGroup = {
       load: () => import('../commands/select.js'),
     },
     {
+      name: 'request',
+      positionals: 'NODE…',
+      summary: 'have an InPlacePool update nodes that are up to date',
+      about: [
+        "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's limit, window, checks and hooks apply, and status shows what the request waits for.",
+      ],
+      flags: [...cluster, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
+      flagHelp: {
+        pool: 'pool that updates the node, if it is in several pools',
+        undo: 'withdraw the request, unless the drain has ended',
+      },
+      example: ['kubectl inplace request gpu-1 --reason "GPU error" --yes', 'kubectl inplace request gpu-1 --undo'].join('\n'),
+      exitCodes: { 3: 'nothing was changed (with --exit-code)' },
+      load: () => import('../commands/request.js'),
+    },
+    {
       name: 'pause',
       positionals: 'POOL…',
       summary: 'stop starting new updates in a pool; running updates finish',

@@ -12,9 +12,9 @@ import { suggesting } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
+import { reasonOf } from '../steering/reason.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
-const maxReasonLength = 500;
 /** RFC 3339 has four digits for the year. */
 const latestEnd = Date.parse('9999-12-31T23:59:59Z');
 
@@ -95,9 +95,8 @@ const usage = (flag: string, detail: string, help: string): Problem =>
   new Problem('USAGE', { where: `kubectl inplace hold --${flag}`, detail, help });
 
 function requestedHold(call: Call): Hold {
-  const { until, reason } = call.flags;
-  if (reason !== undefined && reason.length > maxReasonLength)
-    throw usage('reason', `the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
+  const { until } = call.flags;
+  const reason = reasonOf(call);
   return { ...(until !== undefined && { until: endOf(until, Date.parse(nowOf(call))) }), ...(reason && { reason }) };
 }
 

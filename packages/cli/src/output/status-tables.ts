@@ -90,10 +90,13 @@ export const spansNamespaces = (pools: readonly ReportedPool[]): boolean =>
 function headerLines(reported: ReportedPool): readonly string[] {
   const { pool, report } = reported;
   const { leader } = report;
+  const requests = report.warnings.filter(({ code }) => code === 'UPDATE_REQUESTED');
+  const warnings = report.warnings.filter((each) => !requests.includes(each));
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
     ...[...needLines(reported, report.nodes), ...waitLines(reported)].map((line) => `pool ${pool} ${line}`),
-    ...report.warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
+    ...requests.map(({ detail, help }) => `pool ${pool}: ${detail}; ${help}`),
+    ...warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
   ];
 }
 

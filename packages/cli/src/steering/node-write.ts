@@ -8,7 +8,7 @@ import { indexMembers, narrowPools } from '../pools/find-pool.js';
 import type { PoolMember } from '../pools/pool.js';
 
 /** How often a node is looked at again when something else changed it meanwhile; kubelets write every few seconds. */
-const attempts = 5;
+export const attempts = 5;
 
 /**
  * Writes what `decide` wants of one node, under the version it was decided on. When the node changed meanwhile everything is read
