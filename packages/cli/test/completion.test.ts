@@ -26,7 +26,7 @@ afterAll(() => landscape.stop());
 
 describe('completion', () => {
   it.each([
-    ['re', 'release retry resume :4'],
+    ['re', 'release retry request resume :4'],
     ['-n foo sta', 'status :4'],
     ['help sel', 'select :4'],
     ['retry --dry', '--dry-run :4'],

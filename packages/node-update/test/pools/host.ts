@@ -81,6 +81,7 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
   const host = {
     state,
     memory,
+    ports,
     problems,
     /** Everything that changed the host, in order. */
     done,

@@ -79,6 +79,19 @@ it.each([
   expect(names.filter((name) => hostReportOf(poolView(host.node(), name).node)?.state === 'outdated')).toEqual(outdated);
 });
 
+it('runs once if the watch is stale and the answer to every patch is lost', async () => {
+  const host = await requested();
+  host.drain(undefined, '0+1');
+  const stale = host.node();
+  const { patchNode } = host.ports.api;
+  Object.assign(host.ports.api, {
+    watchedNode: () => stale,
+    patchNode: (body: object) => patchNode(body).then(() => Promise.reject(new Error('connection reset'))),
+  });
+  await host.pass(5);
+  expect(outcomeOf(host)).toEqual(['apply reboot', 'successful', 'up-to-date', undefined]);
+});
+
 it('goes on if the request is withdrawn after the drain', async () => {
   const host = await requested();
   host.drain(undefined, '0+1');
@@ -97,7 +110,7 @@ it('does not install a version that has arrived during the drain, until its roun
 });
 
 it('keeps a request that comes during another update', async () => {
-  const host = createHost(rebooting, { apply: (self) => void request(self) });
+  const host = createHost(rebooting, { apply: (self) => request(self) });
   await update(host, '1');
   expect(outcomeOf(host)).toEqual(['apply reboot', 'successful', 'outdated', 'true']);
 });
