@@ -92,6 +92,7 @@ export function calmingWorkload({ failedWorkloads, context }: Observation): Bloc
  * the pool's new target, or the next reboot of a host that has the version.
  */
 export function takesFix({ context, progress, ill, verdicts }: Observation, each: RolloutNode): boolean {
+  if (each.isOnRequest === true) return false;
   if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
   const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>

@@ -1,4 +1,5 @@
 // Which versions a verdict is about, and whether the pool has gone on to a later one.
+import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
 import { timeOf } from '../../objects/time.js';
 import { kernelOf, type RolloutNode } from '../node.js';
@@ -27,8 +28,11 @@ function targetOf({ isStanding, statedVersion, isTargetKnown }: StartContext, { 
   return state === 'done' && kernelVersion ? [kernelVersion, osImage, kubeletVersion].join() : undefined;
 }
 
-/** When the node's last successful update began, or 0. Unlike its end, that is not by the host's clock. */
-const lastUpdateOf = ({ marks }: RolloutNode): number => (successTime(marks) && lastUpdateTimes(marks)?.begun) ?? 0;
+/** When the node's last update began, which is not by the host's clock. 0 unless it has succeeded, and its host had asked for it. */
+function lastUpdateOf({ marks }: RolloutNode): number {
+  if (successTime(marks) === undefined || isRequestTarget(marks.lastUpdate)) return 0;
+  return lastUpdateTimes(marks)?.begun ?? 0;
+}
 
 const latestUpdateOf = (nodes: readonly RolloutNode[]): number => nodes.reduce((latest, each) => Math.max(latest, lastUpdateOf(each)), 0);
 
@@ -64,7 +68,7 @@ export function followAccused(
   const exposed = context.nodes.filter(({ name }) => wasExposed(name));
   // Earlier releases stored no versions with a verdict.
   const accused = accuse(context, workload, workload.accused === undefined && failing.length === 0 ? exposed : failing);
-  const updated = context.nodes.filter((each) => each.isOfThisRollout === true && each.isOnRequest !== true);
+  const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
   const lastAccused = latestUpdateOf(updated.filter((each) => !hasOtherKernel(accused, each)));
   // Each host has its own version waiting, so an accused one can come back. That update stays open, since its kubelet may report late.
   if (accused.isLeft === true) return lastAccused > accused.until ? { ...accused, until: lastAccused - 1, isLeft: undefined } : accused;
