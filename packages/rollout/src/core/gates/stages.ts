@@ -21,7 +21,7 @@ import { roomOfPolicy } from './policy.js';
 import { awayIn, eligible, inOrderOf, type NodeGate, none, type Queue, quorumOf, sift, tracksIn } from './queue.js';
 import { canaryPlaces, stageFirst } from './staging.js';
 import { blockerFor, showsHarm } from './table.js';
-import { takesFix } from './version-verdict.js';
+import { roomForFix, takesFix } from './version-verdict.js';
 import { missesWindow, windowTurns } from './window.js';
 
 /** @param given the pool as the driver sees it, without kept slots */
@@ -83,9 +83,6 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation) {
   if (found.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
   return { only: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
 }
-
-/** Without an ill node, one canary takes the fix. */
-const roomForFix = ({ verdicts, ill }: Observation): number => (verdicts.length > 0 && ill === undefined ? 1 : Infinity);
 
 /** A node is not counted twice. If the limit is used up, those that use it without being updated may start. */
 function counted({ nodes, free, room }: Queue, seen: Observation, { isCounted }: StartContext) {

@@ -8,7 +8,7 @@ import type { RolloutNode } from '../node.js';
 import { exposedIn } from '../observe/exposed.js';
 import { hasRecoveredThere, isFailing, shortestRun } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
-import { hasLaterVersion } from '../observe/later-versions.js';
+import { hasLaterVersion, mayHaveAccusedKernel } from '../observe/later-versions.js';
 import type { Observation } from '../observation.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
@@ -91,8 +91,10 @@ export function calmingWorkload({ failedWorkloads, context }: Observation): Bloc
  * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
  * the pool's new target, or the next reboot of a host that has the version.
  */
-export function takesFix({ context, progress, ill, verdicts }: Observation, each: RolloutNode): boolean {
+export function takesFix(seen: Observation, each: RolloutNode): boolean {
+  const { context, progress, ill, verdicts } = seen;
   if (each.isOnRequest === true) return false;
+  if (mayBringLaterVersion(seen, each)) return true;
   if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
   const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
@@ -100,18 +102,39 @@ export function takesFix({ context, progress, ill, verdicts }: Observation, each
   return (isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
 }
 
-export const lapsedVerdicts = ({ failedWorkloads }: Observation): readonly WindowWarning[] =>
-  failedWorkloads.filter(hasLapsed).map((workload) => {
-    const { seen, seenAt, goneSince, nodes } = workload;
-    const warning = {
-      code: 'WORKLOAD_GONE',
-      detail: `${titleOf(workload)} failed on an earlier version at ${seenAt} (${seen}), and had no pod for seven days from ${goneSince}`,
-      help: 'later versions go on, and begin with a canary; if you deploy it again, check that it runs',
-      nodes,
-    };
-    // The exported types list only the codes that they began with.
-    return warning as WindowWarning;
-  });
+/** Whether all that stops a standing pool would lapse if it had a later version. */
+function awaitsLaterVersion({ context, verdicts, findings }: Observation): boolean {
+  const areGone = verdicts.length > 0 && verdicts.every((each) => context.time >= lapsesAt(each));
+  return context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting');
+}
+
+/** The ill node may be held, or never ask again. So any host that has the version already may then go, one at a time. */
+function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
+  const { context, progress, verdicts } = seen;
+  if (!awaitsLaterVersion(seen) || !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))) return false;
+  return exposedIn(progress)(each.name) && !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating');
+}
+
+/** Only ill nodes take a fix together. */
+export function roomForFix(seen: Observation): number {
+  return (seen.verdicts.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen) ? 1 : Infinity;
+}
+
+/** While a verdict stands, it would be wrong to say that later versions go on. */
+export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): readonly WindowWarning[] =>
+  failedWorkloads
+    .filter((each) => hasLapsed(each) && verdicts.length === 0)
+    .map((workload) => {
+      const { seen, seenAt, goneSince, nodes } = workload;
+      const warning = {
+        code: 'WORKLOAD_GONE',
+        detail: `${titleOf(workload)} failed on an earlier version at ${seenAt} (${seen}), and had no pod for seven days from ${goneSince}`,
+        help: 'later versions go on, and begin with a canary; if you deploy it again, check that it runs',
+        nodes,
+      };
+      // The exported types list only the codes that they began with.
+      return warning as WindowWarning;
+    });
 
 const dueAt = ({ unattendedSince }: FailedWorkload): number => (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
 

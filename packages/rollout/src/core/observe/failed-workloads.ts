@@ -91,10 +91,10 @@ interface Evidence {
 /** Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand come first. */
 export function followFailedWorkloads(context: StartContext, earlier: readonly FailedWorkload[], facts: Facts): readonly FailedWorkload[] {
   const sightings = groupBy(facts.findings.filter(isSighting), ({ pod }) => titleOf(namedWorkloadOf(pod)));
-  const failsAgain = (each: FailedWorkload): boolean => hasLapsed(each) && sightings.get(titleOf(each))?.some(isFailing) === true;
-  const stored = earlier.filter((each) => !failsAgain(each) && !isWarningOver(context, each, facts.harms));
+  const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
   const added = [...sightings].flatMap(([title, found]) => {
-    const first = stored.some((each) => titleOf(each) === title) ? undefined : found.find(isFailing);
+    // A lapsed verdict is about other versions, so a new failure gets an entry of its own.
+    const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each)) ? undefined : found.find(isFailing);
     return first === undefined ? [] : firstSeen(first.pod, first.kind, first.sighting, context.now);
   });
   const podsOf = podsByWorkload(context);
@@ -153,9 +153,9 @@ function follow(
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
   if (isAllowed(context, before) || (nodes.length === 0 && seenOn.length > 0)) return undefined;
-  if (failing.length === 0 && witnesses.failsOnOldNodes(before.witness, before.trouble)) return undefined;
   if (hasLapsed(before))
     return followLapse(context, { ...before, accused: followAccused(context, before, [], isExposed) }, evidence.hasPods);
+  if (failing.length === 0 && witnesses.failsOnOldNodes(before.witness, before.trouble)) return undefined;
 
   const wellSince = seemsWell(before, evidence) ? (before.wellSince ?? now) : undefined;
   // One that runs out of memory is ready for minutes between two crashes.

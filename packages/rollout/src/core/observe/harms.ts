@@ -44,8 +44,8 @@ function failingChecks({ time }: StartContext, { checks = [], tracked = [] }: Ro
 
 /** No pod has cleared the version for which a verdict lapses. So it begins with a canary, and so does each rollout under the warning. */
 function lapses({ isNewRollout }: StartContext, before: readonly FailedWorkload[], after: readonly FailedWorkload[]): readonly Sign[] {
-  const known = isNewRollout === true ? [] : before.filter(hasLapsed).map(({ name }) => name);
-  return after.filter((each) => hasLapsed(each) && !known.includes(each.name)).map(({ name }) => ({ subject: name }));
+  const known = isNewRollout === true ? [] : before.map(({ lapsedAt }) => lapsedAt);
+  return after.filter((each) => hasLapsed(each) && !known.includes(each.lapsedAt)).map(({ name }) => ({ subject: name }));
 }
 
 /** The harm that the pool's target shows at the moment. */

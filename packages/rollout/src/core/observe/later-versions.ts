@@ -44,6 +44,9 @@ const latestClaimOf = (nodes: readonly RolloutNode[]): number =>
 const hasOtherKernel = ({ kernels }: Accused, each: RolloutNode): boolean =>
   kernels.length === 0 || (Boolean(kernelOf(each)) && !isAmong(kernels, kernelOf(each)));
 
+export const mayHaveAccusedKernel = ({ accused }: FailedWorkload, each: RolloutNode): boolean =>
+  accused !== undefined && (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(each)));
+
 /** @param culprits nodes that have a version on which the workload has failed */
 function accuse(context: StartContext, { accused, hasNewTarget }: FailedWorkload, culprits: readonly RolloutNode[]): Accused {
   const asked = hasNewTarget === true ? [] : culprits.filter(({ state }) => state !== 'waiting').map((each) => targetOf(context, each));

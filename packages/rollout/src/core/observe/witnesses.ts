@@ -170,13 +170,13 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     return old.length > 0 && 2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length;
   }
 
-  const mayTestify = ({ metadata }: Pod): boolean => rules.countsWorkloadsIn(metadata?.namespace);
+  const mayTestify = (pod: Pod): boolean => rules.countsWorkloadsIn(pod.metadata?.namespace) || belongsToNode(pod);
   const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean => isProven(pod) || isUnrelated(pod, kind, track);
 
-  /** Trouble that may be the node's, whoever owns the pod: that of its own pods, and a pod that its kubelet refuses or never sets up. */
+  /** Trouble that may be the node's, whoever owns the pod: its kubelet refuses the pod, or never sets it up. */
   function speaksOfNode(pod: Pod): boolean {
     const isNotSetUp = nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
-    return belongsToNode(pod) || isRejected(pod) || isNotSetUp;
+    return isRejected(pod) || isNotSetUp;
   }
 
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
@@ -207,7 +207,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const { hasRun, ready } = factsOf(peersOf(pod));
     if (isProven(pod)) return hasRun && isUntested(nodeOf(pod));
     const hasWorked = ready > 0 || own(wasReady, witnessKey(pod)) !== undefined;
-    return hasWorked || !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true);
+    return hasWorked || (mayTestify(pod) && !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true));
   }
 
   function against(name: string, track?: Track): readonly Testimony[] {

@@ -72,12 +72,16 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   const isOver = trial?.outcome !== undefined && isTelling(trial.node);
   if (context.rules.canary === 0 || isOver || health.updated.every(({ isOnRequest }) => isOnRequest)) return undefined;
   const tried = lazy(() => triedWorkloads(context, progress, health));
+  const untriedOn = (name: string): readonly Pod[] => witnessesOn(context, name).filter((pod) => !tried().has(witnessKey(pod)));
+  // Pods that cannot stop the rollout only put load on the canary, so they must not use up the trial of those that can.
+  const mayObject = ({ metadata }: Pod): boolean => context.rules.countsWorkloadsIn(metadata?.namespace);
+  const hasObjectors = lazy(() => context.nodes.some(({ name, state }) => state === 'waiting' && untriedOn(name).some(mayObject)));
   // A requested drain before the soak would use up the trial of canaries that are yet to come.
   const isEarly = (name: string): boolean => context.nodeNamed(name)!.isOnRequest === true && !hasSoaked(progress, context.rules);
   return (name: string): boolean =>
     !isEarly(name) &&
     (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) &&
-    witnessesOn(context, name).some((pod) => !tried().has(witnessKey(pod)));
+    untriedOn(name).some((pod) => mayObject(pod) || !hasObjectors());
 }
 
 /** Whether a node's drain would move a workload that has shown harm. */

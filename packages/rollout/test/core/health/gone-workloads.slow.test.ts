@@ -149,8 +149,15 @@ describe.each([{}, withCanary])('an InPlacePool without a target, with %j', (pol
     const pool = aWeekLater('6.1').reboot(first, '6.2');
     pool.run(12).update(second, kernel('6.1'));
     expect([finishes(pool), pool.started, blamed(pool)]).toEqual([false, [first, first, second], 'apps/web']);
-    pool.updated.delete(second);
-    expect(othersFollow(pool.reboot(first, '6.3'))).toBe(true);
+    expect(othersFollow(pool.reboot(second, '6.2'))).toBe(true);
+  });
+
+  it('it does so even if the workload has returned for a brief failure', () => {
+    const pool = aWeekLater('6.1').reboot(first, '6.2').run(12);
+    land(pool, app('web', first, crashing)).after(0);
+    pool.pods = [];
+    pool.update(second, kernel('6.1'));
+    expect([finishes(pool), pool.started]).toEqual([false, [first, first, second]]);
   });
 
   it('a kernel that its kubelet reports late counts all the same', () => {

@@ -2,7 +2,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, type PoolPolicy } from '../../../src/index.js';
 import { kinds } from '../../stories/kinds.js';
-import { first, gpus, second } from './rollouts.js';
+import { first, fourth, gpus, second } from './rollouts.js';
 import { afterFirst, app, automatic, crashing, daemon, draining, every, finishes, land, noImage, pulling } from './workloads.js';
 
 const none = { workloadNamespaces: [] };
@@ -41,6 +41,16 @@ describe.each(pools)('%s with %j', (kind, policy: PoolPolicy) => {
     expect(finishes(pool)).toBe(true);
   });
 
+  it('with an empty list, a DaemonSet pod that fails a little later stops the pool', () => {
+    const pool = withTrouble(none);
+    pool.after(0);
+    expect(finishes(land(pool, daemon(first, crashing)))).toBe(false);
+  });
+
+  it('with an empty list, pods that have never run anywhere stop nothing', () => {
+    expect(finishes(withTrouble(none, app('new', first, pulling), app('newer', first, pulling)))).toBe(true);
+  });
+
   it('with an empty list, a lost GPU stops the pool', () => {
     const pool = withTrouble(none).change(first, gpus('7'));
     expect([finishes(pool), pool.started]).toEqual([false, [first]]);
@@ -57,4 +67,12 @@ it.each(draining)('with an empty list, a disruption budget holds in %s', (kind) 
 
 it.each(['apps/*', 'apps/web', 'Apps', '*-prod', ''])('%p is refused, because it would match no namespace', (pattern) => {
   expect(checkPolicy({ workloadNamespaces: [pattern] })).toMatchObject({ ok: false, errors: [{ field: 'workloadNamespaces[0]' }] });
+});
+
+it.each(draining)('in %s, the canary is tried with a workload that counts', (kind) => {
+  const shop = app('shop', fourth);
+  const pods = [app('web', second), { ...shop, metadata: { ...shop.metadata, namespace: 'prod' } }];
+  const pool = afterFirst(kind, [], { canary: 1, workloadNamespaces: ['prod'] });
+  finishes(land(pool, ...pods));
+  expect(pool.started.slice(0, 2)).toEqual([first, fourth]);
 });
