@@ -37,7 +37,7 @@ export async function execute(call: Call): Promise<number> {
     const open = nodes.filter((node) => decide(node) !== undefined);
     if (open.length > 0 && dryRun !== 'client') await requireNodeRights(cluster, [{}]);
     if (open.length > 0 && !undo) {
-      for (const node of open) tellConsequences(call, poolOf(call, loaded, node), nameOf(node));
+      for (const node of open) tellConsequences(call, poolOf(call, loaded, node), node);
       if (dryRun === 'none') await confirm(call, `drain and update ${open.map(nameOf).join(', ')}`);
     }
     const result = `${undo ? 'request withdrawn' : 'update requested'}${dryRunSuffix(dryRun)}`;
@@ -93,14 +93,17 @@ function withdrawalOf(call: Call, loaded: LoadedPools, node: Node): null | undef
   throw refusal(node, 'it is too late to withdraw the request, because the drain has ended', help);
 }
 
-function tellConsequences(call: Call, pool: InPlacePool, node: string): void {
-  const { reboot = 'Never', paused, orchestrationType } = pool.spec;
+function tellConsequences(call: Call, pool: InPlacePool, node: Node): void {
+  const { reboot = 'Never', paused, orchestrationType, policy } = pool.spec;
   const name = nameOf(pool);
   const commands = commandsFor(call, '');
-  const note = (text: string) => writeLine(call.stderr, `note: node/${node}: pool ${name} ${text}`);
+  const note = (text: string) => writeLine(call.stderr, `note: node/${nameOf(node)}: pool ${name} ${text}`);
   if (reboot === 'Never') note('runs its commands, but does not reboot');
   if (paused === true) note(`is paused, so the request waits for ${commands.resume(name)}`);
-  if (orchestrationType === 'Manual') note(`is manual, so the request waits for ${commands.select(node, name)}`);
+  if (orchestrationType === 'Manual') note(`is manual, so the request waits for ${commands.select(nameOf(node), name)}`);
+  const isCordonedByOthers = node.spec?.unschedulable === true && decodeNode(node).marks.claim === undefined;
+  if (isCordonedByOthers && policy?.['skipForeignCordons'] !== false)
+    note('skips cordoned nodes, so the request waits; to update them and keep their cordon, set skipForeignCordons: false');
 }
 
 /** The write is conditional, so a withdrawal cannot cross the end of the drain. Resolves to whether something was written. */

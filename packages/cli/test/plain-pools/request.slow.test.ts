@@ -90,3 +90,8 @@ it('withdraws a request until the drain has ended', async () => {
   expect(await run('request m1 --undo')).toMatchObject({ code: 1, stderr: expect.stringContaining('too late') });
   expect(requestOn('m1')).toBe('pool=metal');
 });
+
+it('says that a cordoned node waits', async () => {
+  patch('m1', { spec: { unschedulable: true } });
+  expect((await run('request m1 --yes')).stderr).toContain('set skipForeignCordons: false');
+});

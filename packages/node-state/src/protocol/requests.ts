@@ -9,7 +9,7 @@ import { annotationsOf } from '@gardener-inplace/api/helpers';
  */
 export function requestOn(node: Node, selectedBy: readonly string[]) {
   const value = annotationsOf(node)[marks.updateRequest] ?? '';
-  if (['', 'false'].includes(value.trim().toLowerCase())) return undefined;
+  if (['', 'false', 'no', 'off', '0'].includes(value.trim().toLowerCase())) return undefined;
   const named = /(?:^|[\s,;])pool=([^\s,;:]*)/.exec(value)?.[1];
   return { value, pool: named ?? (selectedBy.length === 1 ? selectedBy[0] : undefined) };
 }

@@ -95,6 +95,16 @@ describe.each<Kind>(['Machines', 'conductor', 'planNodes', 'InPlacePool'])('%s',
     expect(open(pool).stateAfter(0)).toBe('away 1');
   });
 
+  it('keeps the backoff once a second drain has closed the budget again', () => {
+    const pool = givenBack(kind, { state: 'used up', since: 0 });
+    pool.refusal = () => 'no';
+    pool.after(10);
+    expect(open(pool).stateAfter(0)).toBe('away 1');
+    pool.budgets = [budget('used up', pool.time())];
+    expect([0, 121, 10].map((minutes) => pool.stateAfter(minutes))).toEqual(['away 1', '', '']);
+    expect([open(pool).stateAfter(0), pool.stateAfter(50)]).toEqual(['', 'away 1']);
+  });
+
   it.each<[string, State, number, string[]]>([
     ['an operator opens the budget after the uncordon', 'closed', 1, []],
     ['the pods of the budget recover after the uncordon', 'used up', 1, []],

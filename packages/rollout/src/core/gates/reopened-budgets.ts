@@ -14,7 +14,7 @@ const reactionMilliseconds = 5 * minute;
 const returnMilliseconds = 15 * minute;
 
 /** Whether the next drain would get no further, although the budget is open now. */
-export function wouldCloseAgain(rollout: RolloutContext, { name, at, obstacle }: Setback, budget: PodDisruptionBudget): boolean {
+export function wouldCloseAgain(rollout: RolloutContext, { name, at, obstacle, count }: Setback, budget: PodDisruptionBudget): boolean {
   const uncordonedAt = Date.parse(at);
   const openedAt = timeOf(openSince(budget));
   const returned = rollout.podsOn(name).filter((pod) => hasReturned(pod, uncordonedAt));
@@ -24,7 +24,8 @@ export function wouldCloseAgain(rollout: RolloutContext, { name, at, obstacle }:
     const pods = rollout.disruptions.coveredOn(name).get(budget) ?? [];
     return pods.length > (allowedBy(budget) ?? 0);
   }
-  return openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds);
+  // An opening that took longer may have been a recovery, but not if the next drain has ended in the same way.
+  return count > 1 || openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds);
 }
 
 function hasReturned(pod: Pod, uncordonedAt: number): boolean {

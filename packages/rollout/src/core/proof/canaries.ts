@@ -32,7 +32,9 @@ export function followProof(given: StartContext, context: StartContext, before: 
   if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) return { ...progress, canaries: kept };
   // A failure that the policy has tolerated must not come back as a failed canary.
   const isOldFailure = (name: string): boolean => progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
-  const running = progress.running.map(({ name }) => name).filter((name) => serves(name) && !isOldFailure(name));
+  // Nothing shows whether a node that has disappeared was getting the version, or only a requested update.
+  const isPresent = (name: string): boolean => given.nodeNamed(name) !== undefined;
+  const running = progress.running.map(({ name }) => name).filter((name) => serves(name) && isPresent(name) && !isOldFailure(name));
   return followSoak(context, progress, [...new Set([...kept, ...running])].slice(0, rules.canary), seen);
 }
 

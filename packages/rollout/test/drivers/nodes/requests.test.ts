@@ -260,3 +260,9 @@ describe('after a workload has failed', () => {
     expect([setAsideOf(pool.snapshot().pool, pool.nodes).has(first), pool.plan().isComplete]).toEqual([true, true]);
   });
 });
+
+it('a node that disappears during a requested update is lost, and no canary', () => {
+  const cluster = resting().request('b').settle();
+  cluster.remove('b').settle(1);
+  expect([cluster.waitsFor('b'), cluster.canaries()]).toEqual(['NODE_LOST', '']);
+});
