@@ -11,7 +11,9 @@ const withJoiningNodes = [1002, 1028, 1057, 1089, 1121, 1138, 1162, 1235];
 const withMendedHost = [1024, 1082, 1091, 1201, 1224, 1234];
 /** In 1029 and 1456, the bad version spreads if the hours on the downgraded host count. In 1212, good hours have to count. */
 const withPause = [1029, 1150, 1212, 1456];
-const fixedSeeds = [...withoutMoves, ...withJoiningNodes, ...withMendedHost, ...withPause];
+/** The way back has more nodes than a message names. */
+const withLongWayBack = [1095, 1332];
+const fixedSeeds = [...withoutMoves, ...withJoiningNodes, ...withMendedHost, ...withPause, ...withLongWayBack];
 const seeds = isShort ? fixedSeeds : Array.from({ length: Number(count ?? 1) }, (_, index) => Number(first ?? 1) + index);
 
 const outcomes = new Map<number, Outcome>();

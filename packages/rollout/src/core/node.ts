@@ -118,6 +118,11 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean => s
 /** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
 export const mayBeCalledOff = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
 
+/** The owner of the cordons with which a person keeps a failing application on old nodes. */
+export const wayBackOwner = 'way-back';
+
+export const hasWayBackCordon = ({ marks }: RolloutNode): boolean => marks.cordoned && marks.cordonOwner === wayBackOwner;
+
 /** The nodes that no person has to select. */
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(nodes: readonly N[]): readonly N[] =>
   nodes.filter((each) => !isByPerson(each));

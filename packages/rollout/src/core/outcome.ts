@@ -79,6 +79,22 @@ export interface DrainOrders {
   readonly trial?: Blocker | undefined;
 }
 
+/** What a person does to get failing applications back onto old nodes, and to undo that. Every list is complete, and none is stored. */
+export interface WayBack {
+  /** The value for the annotation `marks.cordonOwner`. It tells these cordons from others, and keeps us from removing them. */
+  readonly cordonOwner: string;
+  /** First, the nodes to annotate and cordon. */
+  readonly cordon: readonly string[];
+  /** Then, the pods to delete. */
+  readonly pods: readonly { readonly namespace: string; readonly name: string }[];
+  /** To undo it, remove the annotation from these nodes, and then uncordon them. Includes `cordon`. */
+  readonly uncordon: readonly string[];
+  /** What to know beforehand, such as why a workload cannot move. */
+  readonly notes: readonly string[];
+}
+
+export type WayBackSteps = Pick<WayBack, 'cordon' | 'pods' | 'notes'>;
+
 export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
@@ -102,6 +118,7 @@ export interface Starts {
   readonly drains: DrainOrders;
   /** A verdict on the version that has stood for long enough to call a person. */
   readonly alarm?: Blocker | undefined;
+  readonly wayBack?: WayBackSteps | undefined;
   /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill or a verdict stands. */
   readonly memory?: PoolMemory | undefined;
   /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */

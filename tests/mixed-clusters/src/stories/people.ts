@@ -27,10 +27,6 @@ export interface Scene {
   readonly log: (text: string) => void;
 }
 
-/** The names in the brackets that follow these words of a message. */
-const namesAfter = (words: string, { detail }: Blocker): readonly string[] =>
-  new RegExp(`${words} \\((.*?)\\)`).exec(detail)?.[1]?.match(/\w+-[\w-]+/g) ?? [];
-
 export function pause({ world, pool, log }: Scene): void {
   log(`a person pauses the pool until minute ${world.minute + pauseMinutes}`);
   pool.setPaused(true);
@@ -56,21 +52,21 @@ export class OnCall {
   }
 
   /** Once a minute. */
-  look({ blocker, needsPerson }: PoolStatus): void {
+  look({ blocker, needsPerson, wayBack }: PoolStatus): void {
     const { world } = this.scene;
     const { isWatching, reaction, thinksFor, tidiesAfter } = this.person;
     const { reactedAt, endedAt } = this.deeds;
     const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
     const seen = needsPerson ?? (isWatching ? offer : undefined);
-    if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen);
+    if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen, wayBack);
     if (this.draining !== undefined) for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
     if (reactedAt !== undefined && world.minute === reactedAt + thinksFor) this.end();
     if (endedAt === undefined) return;
     this.followAdvice(needsPerson ?? offer);
-    if (world.minute >= endedAt + tidiesAfter) this.tidy();
+    if (world.minute >= endedAt + tidiesAfter) this.tidy(wayBack);
   }
 
-  private react(reaction: Reaction, blocker: Blocker): void {
+  private react(reaction: Reaction, blocker: Blocker, wayBack: PoolStatus['wayBack']): void {
     const { world, shop, log } = this.scene;
     const node = blocker.action?.node ?? /node-\d+/.exec(blocker.detail)?.[0];
     if (node === undefined) return;
@@ -103,7 +99,7 @@ export class OnCall {
         shop.replicas = 0;
         return;
       case 'follows the message':
-        return this.rescue(blocker);
+        return this.rescue(wayBack);
     }
   }
 
@@ -112,11 +108,18 @@ export class OnCall {
     this.deeds.mended = name;
   }
 
-  private rescue(blocker: Blocker): void {
+  private rescue(wayBack: PoolStatus['wayBack']): void {
     const { world } = this.scene;
-    const pods = namesAfter('delete its pods there', blocker);
-    for (const name of namesAfter('cordon the updated nodes', blocker)) this.cordon(name);
-    for (const pod of world.pods) if (pods.includes(pod.name)) world.stop(pod);
+    if (wayBack === undefined) return;
+    for (const name of wayBack.cordon) {
+      this.setCordonOwner(name, wayBack.cordonOwner);
+      this.cordon(name);
+    }
+    for (const pod of world.pods) if (wayBack.pods.some(({ name }) => name === pod.name)) world.stop(pod);
+  }
+
+  private setCordonOwner(name: string, owner: string | null): void {
+    this.scene.world.store.patch('nodes', name, { metadata: { annotations: { [marks.cordonOwner]: owner } } });
   }
 
   private end(): void {
@@ -155,10 +158,15 @@ export class OnCall {
     if (this.person.ending !== 'accepts' && world.names.some(isFixed) && pods.every(world.isHealthy) && pods[0]) world.stop(pods[0]);
   }
 
-  private tidy(): void {
+  private tidy(wayBack: PoolStatus['wayBack']): void {
     const { world, story, shop } = this.scene;
     shop.replicas = story.applications[0]!.replicas;
     for (const name of this.inRepair) if (this.setAside(name, undefined)) this.inRepair.delete(name);
+    for (const name of wayBack?.uncordon.filter((each) => this.cordoned.has(each)) ?? []) {
+      this.setCordonOwner(name, null);
+      cordon(world, name, null);
+      this.cordoned.delete(name);
+    }
     for (const name of this.cordoned) {
       const isInUpdate = hasLabel(world, name, marks.selected) || world.node(name).metadata?.annotations?.[marks.cordonOwner] !== undefined;
       if (isInUpdate) continue;

@@ -22,6 +22,7 @@ import { nextNodes } from './next-nodes.js';
 import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
 import { blockerFor } from './table.js';
 import { alarmOf, lapsedVerdicts, verdictTimes } from './version-verdict.js';
+import { wayBackSteps } from './way-back.js';
 import { graceOn, windowWarnings } from './window.js';
 
 export function startContext(input: StartInput, podsOn = indexPods(input.pods ?? [])): StartContext {
@@ -58,7 +59,7 @@ function betweenRollouts(seen: Observation): Starts {
   const { alarm, calls, failedWorkloads } = alarmOf(seen);
   const blocker = blockerFor('rest', seen);
   const memory = lastingMemory(seen, failedWorkloads);
-  return { ...nothing, blocker, alarm, calls, memory, warnings: lapsedVerdicts(seen), requeueAt: firstTime(verdictTimes(seen)) };
+  return { ...nothing, blocker, alarm, wayBack: wayBackSteps(seen), calls, memory, warnings: lapsedVerdicts(seen), requeueAt: firstTime(verdictTimes(seen)) };
 }
 
 /**
@@ -102,6 +103,7 @@ export function decideStarts(given: StartContext): Starts {
     keptSlots,
     calls: [...calls, ...notifications],
     alarm,
+    wayBack: wayBackSteps(seen),
     soaking,
     isTrialDue,
     requeueAt,

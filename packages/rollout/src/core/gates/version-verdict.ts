@@ -1,7 +1,7 @@
 // What follows while a workload stands against the version: only a fix starts a node, and after ten minutes a person is called.
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { listed, own, podName } from '../../objects/helpers.js';
+import { own } from '../../objects/helpers.js';
 import { minute, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
@@ -10,14 +10,14 @@ import { hasRecoveredThere, isFailing, shortestRun } from '../observe/failed-wor
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion, mayHaveAccusedKernel } from '../observe/later-versions.js';
 import type { Observation } from '../observation.js';
-import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { Call } from '../record/calls.js';
+import { seeExplain, wayBackAdvice } from './way-back.js';
 
 const alarmMilliseconds = 10 * minute;
-/** A message names this many nodes and pods. */
+/** A message names this many nodes. */
 const mostNames = 5;
 
 // The exported types list only the codes that they began with.
@@ -47,34 +47,33 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut));
 }
 
-const namesOf = (nodes: readonly RolloutNode[]): string => listed(nodes.map(({ name }) => name).sort(), mostNames);
+/** Names all of the nodes or none, because acting on a part of them is not enough. */
+function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nodes`): string {
+  const names = nodes.map(({ name }) => name).sort();
+  return names.length > mostNames ? ifTooMany : names.join(', ');
+}
 
 /** The version is only one of two suspects, so the application's repair comes first. */
 function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonly Pod[]): readonly string[] {
   const { context, findings, updated } = seen;
   const { name, hasNewTarget, unattendedSince, wellSince } = workload;
   const held = context.nodes.filter((each) => each.state === 'waiting' && each.marks.cordoned && takesFix(seen, each));
-  if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)}`];
+  const aboutCordons = `about the cordons, ${seeExplain}`;
+  if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)}`, aboutCordons];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
   if (unattendedSince === undefined || wellSince !== undefined || isStarting) return [wait];
 
   const repair = hasNewTarget === true ? wait : `repair the application if ${name} is at fault, or else give the pool a fixed version`;
-  if (failing.length > 0) return [repair, ...rescue(seen, failing)];
+  if (failing.length > 0) return [repair, ...wayBackAdvice(seen, workload)];
   if (updated.length === 0) return [repair];
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
   const doubted = updated.filter((each) => hasRecoveredThere(seen.harms ?? [], workload, each));
-  const except = doubted.length === 0 ? '' : ` other than ${namesOf(doubted)}, which may no longer have the version`;
-  return [repair, `to try it again, ${uncordon}have a new pod of it start on an updated node${except}`];
-}
-
-/** How to get an application back onto old nodes. New pods prefer updated nodes, so all of those need the cordon. */
-function rescue({ context: { nodes }, witnesses }: Observation, pods: readonly Pod[]): readonly string[] {
-  if (pods.some(belongsToNode) || !nodes.some(({ name }) => witnesses.isOld(name))) return [];
-  const open = nodes.filter(({ name, state, marks }) => state === 'done' && !marks.cordoned && !witnesses.isOld(name));
-  const cordon = open.length === 0 ? '' : `cordon the updated nodes (${namesOf(open)}) and `;
-  return [`to get it back onto old nodes, ${cordon}delete its pods there (${listed(pods.map(podName).sort(), mostNames)})`];
+  const recovered = namesOf(doubted, 'those on which it has recovered before');
+  const except = doubted.length === 0 ? '' : ` other than ${recovered}, which may no longer have the version`;
+  const tryAgain = `to try it again, ${uncordon}have a new pod of it start on an updated node${except}`;
+  return cordoned.length === 0 ? [repair, tryAgain] : [repair, tryAgain, aboutCordons];
 }
 
 /** A workload that has failed for less than five minutes, and now seems to run. */

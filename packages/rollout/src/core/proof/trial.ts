@@ -8,7 +8,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
-import { mayBeCalledOff, type RolloutNode } from '../node.js';
+import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { type RolloutProgress } from '../record/progress.js';
@@ -88,11 +88,15 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
 export const movesHarmedPods = (context: StartContext, { harms = [] }: Health, name: string): boolean =>
   harms.length > 0 && witnessesOn(context, name).some((pod) => harms.some(({ subject }) => subject === namedWorkloadOf(pod).name));
 
-/** Like `dueTrial`, for a trial that gives its node back. A person who has cordoned an updated node wants the pods to stay. */
+/** A person who has cordoned an updated node wants the pods to stay where they are. */
+const arePodsToStay = ({ members = [] }: StartContext, { updated }: Health): boolean =>
+  updated.some(({ marks }) => marks.cordoned) || members.some(hasWayBackCordon);
+
+/** Like `dueTrial`, for a trial that gives its node back. */
 export function dueRetrial(context: StartContext, progress: RolloutProgress, seen: Tracking & Health) {
   const { verdicts, updated } = seen;
   const isFree = context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
-  if (!isFree || updated.length === 0 || updated.some(({ marks }) => marks.cordoned)) return undefined;
+  if (!isFree || updated.length === 0 || arePodsToStay(context, seen)) return undefined;
   const wanted = verdicts.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
   if (wanted.length === 0) return undefined;
   return (name: string): boolean => witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
@@ -156,6 +160,7 @@ function observeTrial(context: StartContext, progress: RolloutProgress, health: 
   if (each === undefined || each.state === 'failed') return undefined;
   const { node, givesBack, drainedAt = now, calmSince = now } = trial;
   if (each.state !== 'done') {
+    if (givesBack === true && arePodsToStay(context, health)) return { node, givesBack, outcome: 'idle' };
     if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
     const isDrained = each.state !== 'waiting' && podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
     const isTooSlow = givesBack === true && time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;

@@ -2,6 +2,7 @@
 // more than a small one.
 import type { Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
+import { hasWayBackCordon } from '../node.js';
 import { isAboutHealth } from '../gates/policy.js';
 import type { Starts } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
@@ -44,7 +45,7 @@ function whyUnavailable({ setAside }: RolloutContext, { name, state, member, isS
   if (isStarting === true) return 'SLOT';
   if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) return shownCode(reason());
   if (!member.isReady) return 'NOT_READY';
-  return member.marks.cordonOwner === undefined ? 'FOREIGN_CORDON' : shownCode(reason());
+  return member.marks.cordonOwner === undefined || hasWayBackCordon(member) ? 'FOREIGN_CORDON' : shownCode(reason());
 }
 
 /** The pool's blocker names only one of its ill nodes. */

@@ -4,6 +4,8 @@ import { type Blocker, blockerOf, hasTrait } from '../../objects/blocker.js';
 import { countOf, lazy } from '../../objects/helpers.js';
 import { awaitedAgreement, rebootRequest } from '../gates/control-plane.js';
 import { isAboutHealth } from '../gates/policy.js';
+import { wayBackOf } from '../gates/way-back.js';
+import type { WayBack } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { followStall, stuckMilliseconds } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
@@ -26,6 +28,8 @@ export interface PoolStatus {
    * about one.
    */
   readonly needsPerson: (Blocker & { readonly node?: string }) | undefined;
+  /** Only while an application fails on updated nodes, or a cordon of its way back is left. */
+  readonly wayBack?: WayBack;
   /** How many `nodes` there are, and how many of them are `done`, `updating` and `failed`. */
   readonly counts: { readonly nodes: number; readonly updated: number; readonly updating: number; readonly failed: number };
   /** Includes nodes that were lost. One that is set aside unfinished is `waiting`. */
@@ -84,10 +88,12 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
         member && rebootRequest(member) !== undefined && ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code),
     );
     const blocker = asking?.reason() ?? (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
+    const wayBack = wayBackOf(rollout.nodes, input.starts?.wayBack);
     return {
       state: isComplete && needsPerson === undefined ? 'done' : isMoving ? 'rolling' : idle,
       blocker: isComplete ? undefined : open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : blocker,
       needsPerson,
+      ...(wayBack && { wayBack }),
       counts,
       nodes,
     };

@@ -1,0 +1,111 @@
+// How a person gets a failing application back onto old nodes. This is only advice: no plan moves a pod for it.
+import type { Pod } from '@gardener-inplace/api';
+import { indexHosts } from '../../drain/placement.js';
+import { toleratesCordon } from '../../drain/pods.js';
+import { controllerOf, isReady, nameOf, own, podName } from '../../objects/helpers.js';
+import { inOrder } from '../../objects/read.js';
+import { hasWayBackCordon, mayBeCalledOff, type RolloutNode, wayBackOwner } from '../node.js';
+import type { Observation } from '../observation.js';
+import { exposedIn } from '../observe/exposed.js';
+import { isFailing } from '../observe/failed-workloads.js';
+import { crashedWithin, isActive, longestBackoff } from '../observe/pods.js';
+import { belongsToNode } from '../observe/witnesses.js';
+import { isPodOf, titleOf } from '../observe/workload-names.js';
+import type { WayBack, WayBackSteps } from '../outcome.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+
+/** A message is bounded, so it says where the lists are. The plugin replaces these words with its command. */
+export const seeExplain = "see the kubectl plugin's explain";
+
+const namesOf = (nodes: readonly RolloutNode[]): readonly string[] => nodes.map(({ name }) => name).sort();
+
+/** Among `context.nodes`, one that keeps its slot has no marks. */
+const membersOf = ({ context }: Observation): readonly RolloutNode[] => context.members ?? [];
+
+/** The nodes that have the version, may have it, or will have it when they next take pods. */
+function suspectNodes(seen: Observation): readonly RolloutNode[] {
+  const isExposed = exposedIn(seen.progress);
+  return membersOf(seen).filter((each) => {
+    if (isExposed(each.name) || own(seen.ill, each.name) !== undefined) return true;
+    if (each.state === 'updating') return each.isUntouched !== true || !mayBeCalledOff(each);
+    return each.state !== 'waiting' && !seen.witnesses.isOld(each.name);
+  });
+}
+
+/** Returns a function that says why deleting a pod would not bring it to an old node. */
+function obstaclesIn(seen: Observation, suspects: readonly RolloutNode[]): (pod: Pod) => string | undefined {
+  const suspected = new Set(suspects);
+  const old = membersOf(seen).filter((each) => !suspected.has(each));
+  const hostsOf = indexHosts(() => old.filter((each) => each.isReady && !each.marks.cordoned).map(({ node }) => node));
+  return (pod) => {
+    if (belongsToNode(pod)) return 'its pods belong to their nodes';
+    if (controllerOf(pod) === undefined) return 'it has no controller, so deleting it would lose it';
+    if (old.length === 0) return 'the pool has no old node left';
+    if (toleratesCordon(pod)) return 'its pods tolerate a cordon';
+    return hostsOf(pod).length === 0 ? 'no old node is ready and schedulable for its pods' : undefined;
+  };
+}
+
+/** All pods of the workload have to go: one that runs on an updated node would end the verdict once the failing ones have left. */
+function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
+  const { podsOn, time } = seen.context;
+  const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter((pod) => isActive(pod) && isPodOf(workload, pod))));
+  const failsNow = seen.findings.some((each) => isPodOf(workload, each.pod) && isFailing(each));
+  // A crash loop shows as ready between two crashes.
+  const fails = failsNow || pods.some((pod) => crashedWithin(pod, longestBackoff, time));
+  if (!fails || pods.length === 0) return undefined;
+  return { workload, pods, obstacle: pods.map(obstaclesIn(seen, suspects)).find(Boolean) };
+}
+
+/** What a message says about the way back of one workload. */
+export function wayBackAdvice(seen: Observation, workload: FailedWorkload): readonly string[] {
+  const move = moveOf(seen, workload, suspectNodes(seen));
+  if (move === undefined) return [];
+  if (move.obstacle !== undefined) return [`it cannot go back to old nodes, because ${move.obstacle}`];
+  return [`to get it back onto old nodes, cordon all updated nodes and delete its pods there; for the commands, ${seeExplain}`];
+}
+
+/** We would uncordon it after its update, unless the cordon has another owner by then. */
+const hasCordonOfUpdate = (each: RolloutNode): boolean =>
+  each.state === 'updating' && each.marks.claim !== undefined && each.marks.cordonOwner !== undefined && !hasWayBackCordon(each);
+
+const isUpdatedByManager = ({ state, selection, marks }: RolloutNode): boolean =>
+  state === 'updating' && selection === 'handed-over' && marks.claim === undefined;
+
+const isForeignCordon = (each: RolloutNode): boolean =>
+  each.marks.cordoned && !hasWayBackCordon(each) && (each.state === 'done' || each.state === 'waiting');
+
+const noteOn = (text: string, names: readonly string[]): readonly string[] => (names.length === 0 ? [] : [`${text}: ${names.join(', ')}`]);
+
+/** What is left to do for all workloads that stand against the version. A cordon would hold up a fix that is under way. */
+export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
+  const unattended = seen.verdicts.filter(({ unattendedSince }) => unattendedSince !== undefined);
+  if (unattended.length === 0) return undefined;
+  const suspects = suspectNodes(seen);
+  const moves = unattended.flatMap((workload) => moveOf(seen, workload, suspects) ?? []);
+  const pods = moves.flatMap((move) => (move.obstacle === undefined ? move.pods : []));
+  // Nodes may join or return after the pods have left.
+  const isInUse = suspects.some(hasWayBackCordon) && unattended.some(({ hasNewTarget }) => hasNewTarget !== true);
+  const closing = pods.length > 0 || isInUse ? suspects : [];
+  const open = closing.filter((each) => !isUpdatedByManager(each) && (!each.marks.cordoned || hasCordonOfUpdate(each)));
+  return {
+    cordon: namesOf(open),
+    pods: pods.map((pod) => ({ namespace: pod.metadata?.namespace ?? '', name: nameOf(pod) })),
+    notes: [
+      ...moves.flatMap(({ workload, obstacle }) =>
+        obstacle ? `${titleOf(workload)} cannot go back to old nodes, because ${obstacle}` : [],
+      ),
+      ...noteOn('check that the old nodes have room, because ready pods are deleted too', pods.filter(isReady).map(podName)),
+      ...noteOn('machine-controller-manager will uncordon these nodes, so look again then', namesOf(closing.filter(isUpdatedByManager))),
+      ...noteOn('someone else has cordoned these nodes, and has to uncordon them', namesOf(membersOf(seen).filter(isForeignCordon))),
+    ],
+  };
+}
+
+/** The undo is read from the nodes, so it outlasts the pods, the verdict and the rollout. */
+export function wayBackOf(nodes: readonly RolloutNode[], steps: WayBackSteps | undefined): WayBack | undefined {
+  const { cordon = [], pods = [], notes = [] } = steps ?? {};
+  const uncordon = [...cordon, ...namesOf(nodes.filter(hasWayBackCordon))].sort();
+  if (uncordon.length + pods.length + notes.length === 0) return undefined;
+  return { cordonOwner: wayBackOwner, cordon, pods, uncordon, notes };
+}
