@@ -13,6 +13,7 @@ import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { counted, grouped } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
+import { wayBackBlocks } from '../output/way-back.js';
 import { meansNode, refuseStranded, unknownNodeHelp, withoutNamesakes } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
@@ -54,7 +55,11 @@ function subjectOf(call: Call): string {
 function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool[]): Answer | undefined {
   const named = isNode ? undefined : pools.find(({ pool }) => pool === subject);
   if (named !== undefined)
-    return { data: dataOf(named), blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20)], names: [`pool/${subject}`] };
+    return {
+      data: dataOf(named),
+      blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20), ...wayBackBlocks(named)],
+      names: [`pool/${subject}`],
+    };
   // Of several InPlacePools, the one that has come furthest with the node is first.
   const rankOf = ({ phase, isUpdated }: NodeReport): number => (phase === 'Idle' ? Number(isUpdated) : phase === 'Candidate' ? -1 : -2);
   const [first, ...others] = pools
@@ -76,7 +81,10 @@ function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool
         next,
         ...(warnings.length > 0 && { warnings }),
       },
-      blocks: ({ isWide }) => [[...nodeText(pool, report, isWide ? next : []), ...also, ...warnings.map(warningLine)]],
+      blocks: ({ isWide }) => [
+        [...nodeText(pool, report, isWide ? next : []), ...also, ...warnings.map(warningLine)],
+        ...wayBackBlocks(pool),
+      ],
       names: [`node/${subject}`],
     };
   }

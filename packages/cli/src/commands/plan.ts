@@ -5,6 +5,7 @@ import { readPolicy } from '../files/read-policy.js';
 import type { Advice } from '../output/advice.js';
 import { type Block, table } from '../output/block.js';
 import { needsOf, reportPools } from '../output/pool-report.js';
+import { wayBackBlocks } from '../output/way-back.js';
 import { formatOf, print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { narrowPools } from '../pools/find-pool.js';
@@ -31,7 +32,7 @@ export async function execute(call: Call): Promise<void> {
   });
   print(call, {
     data: { pools: plans },
-    blocks: ({ isWide }) => blocksOf(plans, needsOf(reports), isWide),
+    blocks: ({ isWide }) => [...blocksOf(plans, needsOf(reports), isWide), ...reports.flatMap(wayBackBlocks)],
     names: plans.flatMap(({ decisions }) => decisions.map(({ subject }) => subject)),
   });
 }

@@ -9,6 +9,7 @@ import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { statusBlocks } from '../output/status-tables.js';
 import { textOf } from '../output/text.js';
+import { wayBackBlocks } from '../output/way-back.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
@@ -52,9 +53,11 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: str
   const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
   const pools = reportPools(call, loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
+  // A view that is redrawn cuts its lines to the terminal.
+  const waysBack = call.flags.watch && call.stdout.isTTY ? [] : pools.flatMap(wayBackBlocks);
   return {
     data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
-    blocks: ({ isWide }) => withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)),
+    blocks: ({ isWide }) => [...withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)), ...waysBack],
     html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(statusBlocks(pools, true)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };

@@ -15,6 +15,7 @@ import { commandsFor } from '../output/advised-commands.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
+import { wayBackText } from '../output/way-back.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
 import { nowOf } from '../run-options.js';
@@ -103,7 +104,11 @@ export class Reporter {
 
     // A failure has a line of its own, and so has a stop. The cause may be worded anew in each plan.
     const need = plan.state === 'stopped' || plan.poolStatus.counts.failed > 0 ? undefined : plan.poolStatus.needsPerson;
-    if (this.isNew('need', need?.code) && need) this.log(`pool ${snapshot.pool} needs a person (${need.code}): ${shorten(need.cause)}`);
+    if (this.isNew('need', need?.code) && need) {
+      this.log(`pool ${snapshot.pool} needs a person (${need.code}): ${shorten(need.cause)}`);
+      const wayBack = wayBackText(this.pool, plan.poolStatus, advice.commands);
+      for (const line of wayBack.flatMap((block) => [...block, ''])) this.view.log(line);
+    }
 
     const now = nowOf(this.call);
     const progress = {

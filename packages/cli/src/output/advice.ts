@@ -58,7 +58,8 @@ export const requests: Readonly<Record<BlockerAction['type'], (nodes: readonly s
 
 function requestOf(action: BlockerAction, nodes: readonly string[], advice: Advice): string | undefined {
   const request = requests[action.type](nodes, advice);
-  return request && (action.intro === undefined ? request : `${action.intro} ${request}`);
+  const intro = action.intro?.replace("the kubectl plugin's explain", () => advice.commands.explain(advice.argument()));
+  return request && (intro === undefined ? request : `${intro} ${request}`);
 }
 
 /** A blocker of the pool asks for a retry whatever has become of the failed nodes. Their own lines know whether one can help. */

@@ -13,6 +13,14 @@ const quoted = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word :
 const lineOf = (...words: Words): string => words.map(quoted).join(' ');
 const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
 
+/** After ten requests, kubectl sends only five a second. So short commands end several times sooner than one long one. */
+const namesPerCommand = 10;
+
+function inParts(names: Words): readonly Words[] {
+  const length = Math.ceil(names.length / namesPerCommand);
+  return Array.from({ length }, (_, index) => names.slice(index * namesPerCommand, (index + 1) * namesPerCommand));
+}
+
 function namespaceFlags({ flags }: Pick<Call, 'flags'>, ofPool: string | undefined): Words {
   if (ofPool === undefined) return flags['all-namespaces'] ? ['-A'] : flag('-n', flags.namespace);
   const isOfContext = flags.namespace === undefined && !flags['all-namespaces'] && flags.filename === undefined;
@@ -51,6 +59,16 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
     deselect: (nodes: Words) => kubectl('label', 'node', ...some(nodes), `${marks.selected}-`),
     describe: (nodes: Words) => kubectl('describe', 'node', ...some(nodes)),
     pods: (where: string) => kubectl('get', 'pods', '-n', where),
+    // The owner changes first. Otherwise a controller could remove the new cordon, or lose one that it sets right after the uncordon.
+    cordon: (nodes: Words, owner: string) =>
+      inParts(nodes).flatMap((part) => [
+        kubectl('annotate', 'node', ...part, `${marks.cordonOwner}=${owner}`, '--overwrite'),
+        kubectl('cordon', ...part),
+      ]),
+    uncordon: (nodes: Words) =>
+      inParts(nodes).flatMap((part) => [kubectl('annotate', 'node', ...part, `${marks.cordonOwner}-`), kubectl('uncordon', ...part)]),
+    deletePods: (where: string, pods: Words) =>
+      inParts(pods).map((part) => kubectl('delete', 'pod', '-n', where, ...part, '--ignore-not-found', '--wait=false')),
   };
 }
 

@@ -72,8 +72,11 @@ const accept = 'set-aside apps/shop --because accepted --pool os';
 
 type Case = readonly [Situation: given.Situation, typed: string, advised: string, action?: BlockerAction['type']];
 
+/** These have way-back.slow.test.ts. */
+const ofWayBack = ['cordon', 'uncordon', 'deletePods'] as const;
+
 /** By command. The advice also ends with the `--kubeconfig` that was typed. A leading `!` stands for kubectl itself. */
-const cases: Readonly<Record<keyof Commands, readonly Case[]>> = {
+const cases: Readonly<Record<Exclude<keyof Commands, (typeof ofWayBack)[number]>, readonly Case[]>> = {
   retry: [
     [after(auto, fails('gpu-1')), `status ${n}`, `retry gpu-1 ${n}`, 'retry'],
     [after(auto, fails('gpu-1')), 'explain gpu -A', `retry gpu-1 ${n}`],
@@ -221,7 +224,7 @@ it.each(['retry os-1 --yes', 'explain os-1'])('%s suggests no other machine for 
 });
 
 it('has a case for every command and for every type of action', () => {
-  expect(Object.keys(commandsFor({ flags: {} })).filter((key) => !cases[key as keyof Commands]?.length)).toEqual([]);
+  expect(Object.keys(commandsFor({ flags: {} })).filter((key) => !cases[key as keyof typeof cases]?.length)).toEqual(ofWayBack);
   expect(Object.keys(requests).filter((type) => !rows.some(([, , , action]) => action === type))).toEqual([]);
 });
 

@@ -102,9 +102,12 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
   const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));
   const recorded = conducted.warnings.filter(({ code }) => recordedWarnings.includes(code));
   const poolStatus = weightOf(report.poolStatus) > weightOf(conducted.poolStatus) ? report.poolStatus : conducted.poolStatus;
+  // Either record may have the verdict.
+  const waysBack = [report, conducted].flatMap((each) => each.poolStatus.wayBack ?? []);
+  const wayBack = waysBack.find(({ cordon, pods }) => cordon.length + pods.length > 0) ?? waysBack[0];
   return {
     ...report,
-    poolStatus,
+    poolStatus: { ...poolStatus, ...(wayBack && { wayBack }) },
     updated: Math.min(report.updated, poolStatus.counts.updated),
     failed: Math.max(report.failed, conducted.failed),
     isComplete: poolStatus.state === 'done',
