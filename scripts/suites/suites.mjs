@@ -82,7 +82,7 @@ export const suites = [
     name: 'e2e',
     after: '`declared-features`, `admission`, `simulation`, `checkDrain`, chart',
     command:
-      'npm run e2e -- declared-features manifests webhook-down drain drain-check shell-agent prometheus monitoring chart helm-wait life --require',
+      'npm run e2e -- declared-features manifests webhook-down drain drain-check way-back shell-agent prometheus monitoring chart helm-wait life --require',
     needsConda: true,
     builds: [controlPlane],
   },

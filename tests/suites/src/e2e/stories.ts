@@ -15,6 +15,7 @@ import { shellAgent } from './shell-agent.js';
 import { lifeChecks } from './simulation/life/life.js';
 import { rolloutChecks } from './simulation/rollout/rollout.js';
 import { virtualMachines } from './vm/suite.js';
+import { wayBack } from './way-back/suite.js';
 
 /** One test each. `image` and `real-node` build kubelets and a machine's disk the first time. */
 export const stories: readonly { readonly name: string; readonly story: Story; readonly minutes: number }[] = [
@@ -23,6 +24,7 @@ export const stories: readonly { readonly name: string; readonly story: Story; r
   { name: 'webhook-down', story: webhookDown, minutes: 20 },
   { name: 'drain', story: drain, minutes: 20 },
   { name: 'drain-check', story: drainCheck, minutes: 40 },
+  { name: 'way-back', story: wayBack, minutes: 20 },
   { name: 'shell-agent', story: shellAgent, minutes: 20 },
   { name: 'prometheus', story: prometheusChecks, minutes: 20 },
   { name: 'monitoring', story: monitoring, minutes: 20 },
