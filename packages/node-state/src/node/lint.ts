@@ -193,8 +193,12 @@ const checks: readonly Check[] = [
   },
   {
     finding: { code: 'CORDON_LEFT_BEHIND', detail: 'the node is not being updated but still has the cordon of an update', help: cleanUp },
-    // A conductor's name may stay on a node after its cordon has gone.
-    found: (state) => state.cordoned && state.cordonOwner?.startsWith(conductorPrefix) === false && phaseOf(state) === 'Idle',
+    // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is a person's.
+    found: (state) =>
+      state.cordoned &&
+      state.cordonOwner !== 'way-back' &&
+      state.cordonOwner?.startsWith(conductorPrefix) === false &&
+      phaseOf(state) === 'Idle',
   },
   {
     finding: {

@@ -59,7 +59,16 @@ function betweenRollouts(seen: Observation): Starts {
   const { alarm, calls, failedWorkloads } = alarmOf(seen);
   const blocker = blockerFor('rest', seen);
   const memory = lastingMemory(seen, failedWorkloads);
-  return { ...nothing, blocker, alarm, wayBack: wayBackSteps(seen), calls, memory, warnings: lapsedVerdicts(seen), requeueAt: firstTime(verdictTimes(seen)) };
+  return {
+    ...nothing,
+    blocker,
+    alarm,
+    wayBack: wayBackSteps(seen),
+    calls,
+    memory,
+    warnings: lapsedVerdicts(seen),
+    requeueAt: firstTime(verdictTimes(seen)),
+  };
 }
 
 /**

@@ -40,12 +40,15 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
   const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${seenAt} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
-  const intro = [...nextSteps(seen, workload, pods), 'to accept the version all the same,'].join('; ');
+  const intro = [...nextSteps(seen, workload, pods), ...comingLapse(workload), 'to accept the version all the same,'].join('; ');
   const isCanary = seen.progress.canaries.includes(node ?? '');
   const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
   return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut));
 }
+
+const comingLapse = (workload: FailedWorkload): readonly string[] =>
+  workload.goneSince === undefined ? [] : [`if it stays without a pod, it stops no later version from ${timestamp(lapsesAt(workload))}`];
 
 /** Names all of the nodes or none, because acting on a part of them is not enough. */
 function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nodes`): string {

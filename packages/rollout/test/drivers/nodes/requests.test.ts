@@ -263,6 +263,8 @@ describe('after a workload has failed', () => {
 
 it('a node that disappears during a requested update is lost, and no canary', () => {
   const cluster = resting().request('b').settle();
-  cluster.remove('b').settle(1);
+  const snapshot = cluster.snapshot.bind(cluster);
+  cluster.snapshot = () => ({ ...snapshot(), nodes: ['a', 'c', 'd'].map(cluster.node) });
+  cluster.settle(1);
   expect([cluster.waitsFor('b'), cluster.canaries()]).toEqual(['NODE_LOST', '']);
 });
