@@ -104,7 +104,10 @@ export const marks = {
    */
   excludeFromLoadBalancers: 'node.kubernetes.io/exclude-from-external-load-balancers',
   // Beyond both vocabularies.
-  /** Node annotation, set by the controller. Who cordoned the node. The controller undoes only its own cordons. */
+  /**
+   * Node annotation, set by the controller. Who cordoned the node. The controller undoes only its own cordons. You set `way-back` when you
+   * move an application back to old nodes.
+   */
   cordonOwner: 'inplace.gardener.cloud/cordoned-by',
   /** Node annotation, set by the controller. Identifies what the node is being updated to. */
   target: 'inplace.gardener.cloud/target',

@@ -12,7 +12,7 @@ export {
   isRunOver,
   isTakenUpElsewhere,
 } from './node/decode.js';
-export { conductorPrefix, type DrainNote, drainNoteOf, isDenial, type Obstacle, type Room } from './node/drain-note.js';
+export { conductorPrefix, type DrainNote, drainNoteOf, isDenial, type Obstacle, type Room, wayBackOwner } from './node/drain-note.js';
 export { encodeEffects, type TaintEffect, timeoutMessage } from './node/encode.js';
 export { lint } from './node/lint.js';
 export {

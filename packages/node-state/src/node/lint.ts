@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { isReadyMarkCurrent, phaseOf } from './decode.js';
-import { conductorPrefix } from './drain-note.js';
+import { conductorPrefix, wayBackOwner } from './drain-note.js';
 import { hasOwnExclusion } from './load-balancers.js';
 import { labelsOf, type NodeMarks, readMarks } from './marks.js';
 import { holdsSlot } from './phase.js';
@@ -196,7 +196,7 @@ const checks: readonly Check[] = [
     // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is a person's.
     found: (state) =>
       state.cordoned &&
-      state.cordonOwner !== 'way-back' &&
+      state.cordonOwner !== wayBackOwner &&
       state.cordonOwner?.startsWith(conductorPrefix) === false &&
       phaseOf(state) === 'Idle',
   },

@@ -1,7 +1,7 @@
 // The one model of a node.
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
-import { type Obstacle, readMarks } from '@gardener-inplace/node-state/internal';
+import { type Obstacle, readMarks, wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { hasOpenAttempt, type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
 import { type Harm, isAboutAll } from './record/harm.js';
@@ -117,9 +117,6 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean => s
 
 /** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
 export const mayBeCalledOff = (each: RolloutNode): boolean => !isByPerson(each) && !hasOpenAttempt(each.marks);
-
-/** The owner of the cordons with which a person keeps a failing application on old nodes. */
-export const wayBackOwner = 'way-back';
 
 export const hasWayBackCordon = ({ marks }: RolloutNode): boolean => marks.cordoned && marks.cordonOwner === wayBackOwner;
 

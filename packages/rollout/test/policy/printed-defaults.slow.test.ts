@@ -126,7 +126,7 @@ function courseOf(pool: Rollout, happens?: (pool: Rollout) => unknown) {
 function settingsOf(policy: PoolPolicy) {
   const resolved = resolvePolicy(policy);
   return {
-    rules: { ...rulesOf(policy), policy: undefined, mayChange: undefined },
+    rules: { ...rulesOf(policy), policy: undefined, mayChange: undefined, countsWorkloadsIn: undefined },
     resolved: Object.keys(resolvePolicy({})).map((key) => [key, Reflect.get(resolved, key)]),
     timeouts: [...(policy.checks ?? []), ...(policy.hooks ?? [])].map(timeoutOfAction),
   };

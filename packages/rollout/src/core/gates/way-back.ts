@@ -1,10 +1,11 @@
 // How a person gets a failing application back onto old nodes. This is only advice: no plan moves a pod for it.
 import type { Pod } from '@gardener-inplace/api';
+import { wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { indexHosts } from '../../drain/placement.js';
 import { toleratesCordon } from '../../drain/pods.js';
 import { controllerOf, isReady, nameOf, own, podName } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
-import { hasWayBackCordon, mayBeCalledOff, type RolloutNode, wayBackOwner } from '../node.js';
+import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
 import { isFailing } from '../observe/failed-workloads.js';
@@ -46,7 +47,7 @@ function obstaclesIn(seen: Observation, suspects: readonly RolloutNode[]): (pod:
   };
 }
 
-/** All pods of the workload have to go: one that runs on an updated node would end the verdict once the failing ones have left. */
+/** All pods of the workload have to go: one that runs on an updated node may be the next to fail. */
 function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
   const { podsOn, time } = seen.context;
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter((pod) => isActive(pod) && isPodOf(workload, pod))));

@@ -2,7 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
 import { minute, timeOf } from '../../objects/time.js';
-import { harmsSince, type Roles, type RolloutNode } from '../node.js';
+import { harmsSince, hasWayBackCordon, type Roles, type RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-workload.js';
 import type { Harm } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -137,6 +137,8 @@ function runsOnTarget({ nodeNamed, isStanding }: StartContext, workload: FailedW
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
     if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) return false;
+    // The way back deletes pods one by one, and the last ones must not pass for a recovery.
+    if (hasWayBackCordon(each)) return false;
     return isStanding !== true || isReplaced || hasVersion(each);
   };
 }

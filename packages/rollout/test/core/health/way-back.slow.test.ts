@@ -45,6 +45,13 @@ describe.each(every)('%s', (kind) => {
     expect(wayBackIn(pool)).toMatchObject({ cordon: [first, second], notes: [expect.stringContaining(`too: apps/web-${second}`)] });
   });
 
+  it('a ready pod that is deleted last does not end the verdict', () => {
+    const pool = failing(halfway(kind), app('web', first, crashing), app('web', second));
+    follow(pool);
+    land(pool, app('web', second)).run(12);
+    expect(pool.report().poolStatus.needsPerson?.action?.workload).toBe('apps/web');
+  });
+
   it('it stays between two crashes', () => {
     const pool = failing(halfway(kind), app('web', first, crashing));
     becomes(pool, app('web', first, { containerStatuses: [exited(1, pool.time())] }));
