@@ -162,7 +162,7 @@ export const steering: CommandGroup = {
         pool: 'pool that updates the node, if it is in several pools',
         undo: 'withdraw the request, unless the drain has ended',
       },
-      example: ['kubectl inplace request gpu-1 --reason "GPU error" --yes', 'kubectl inplace request gpu-1 --undo'].join('\n'),
+      example: ['kubectl inplace request metal-1 --reason "GPU error" --yes', 'kubectl inplace request metal-1 --undo'].join('\n'),
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/request.js'),
     },
