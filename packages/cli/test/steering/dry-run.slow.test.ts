@@ -14,6 +14,7 @@ const lines = [
   'hold w1',
   'release w3',
   'retry w2',
+  'request w4',
   'set-aside w2 --because repair',
 ];
 
@@ -38,6 +39,7 @@ describe.each([
       plainNode('w1', workers, 'outdated'),
       failedNode('w2', workers),
       plainNode('w3', workers, 'outdated'),
+      plainNode('w4', workers),
     ]);
     const run = (words: string) => runCommand([...words.split(' '), '--kubeconfig', landscape.kubeconfig]);
     landscape.cluster.store.put(resources.nodes, gpuNode('gpu-1', candidate));
