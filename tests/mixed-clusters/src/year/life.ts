@@ -105,7 +105,7 @@ export class Life {
     calendar.add(world.minute + 2, () => world.removeNode(name));
   }
 
-  /** It has one pod, and lives through the week's reboots. One in six breaks, and nobody repairs it. */
+  /** A preview has one pod, and exists during the week's reboots. One preview in six breaks and is never repaired. */
   private planPreview(name: string, at: number): void {
     const { calendar, world, pick } = this;
     const spec: Spec = { replicas: 1, revision: revisions.first, hasBudget: false };

@@ -173,7 +173,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   const mayTestify = (pod: Pod): boolean => rules.countsWorkloadsIn(pod.metadata?.namespace) || belongsToNode(pod);
   const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean => isProven(pod) || isUnrelated(pod, kind, track);
 
-  /** Trouble that may be the node's, whoever owns the pod: its kubelet refuses the pod, or never sets it up. */
+  /** A pod that the kubelet rejects or never sets up may show a fault of the node, so it counts in any namespace. */
   function speaksOfNode(pod: Pod): boolean {
     const isNotSetUp = nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
     return isRejected(pod) || isNotSetUp;
