@@ -22,6 +22,9 @@ export function featureGateWarnings(featureGates: unknown): readonly string[] {
 /**
  * Rejects updates of running pods, and from 1.37 on ResourceSlices, that need a feature their node does not declare.
  *
+ * If an update writes an init container's `100m` as `0.1`, the API server's admission plugin sees a change. A webhook receives `100m` for
+ * both values, so it sees no change.
+ *
  * @throws TypeError if an option is missing or misspelt.
  * @source KEP-5328
  */

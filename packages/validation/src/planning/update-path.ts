@@ -149,6 +149,8 @@ function completedKubernetes(version: string, { current }: PathPools, { kubernet
  * even if that makes the path longer; unavoidable ones are listed in `expired`. If no path is allowed, returns the one that comes
  * closest, with the reasons.
  *
+ * If no path exists, the search time is quadratic in the number of versions.
+ *
  * ```ts
  * const path = planUpdatePath({ shoot, pool: 'workers', target: { kubernetes: '1.36' }, cloudProfile, now: new Date().toISOString() });
  * path.steps.map(({ kubernetes, image }) => `${kubernetes} on ${image.version}`);

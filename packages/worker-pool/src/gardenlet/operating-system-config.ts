@@ -60,6 +60,8 @@ export interface BuildOperatingSystemConfig {
  * For `provision`, it has only the given units and files, for a machine's first boot. Errors: a version, time or quantity that can't be
  * parsed.
  *
+ * It renders only the kubelet's systemd unit, and does not load files that have a `secretRef`.
+ *
  * ```ts
  * const osc = buildOperatingSystemConfig({ shoot, pool, purpose: 'reconcile' });
  * ```

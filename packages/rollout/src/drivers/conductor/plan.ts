@@ -34,6 +34,14 @@ import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './write
  * With `evictions` in the snapshot, it drains each node first and selects it once it is empty. Without, it only selects, and
  * machine-controller-manager drains the node and deletes what it cannot evict.
  *
+ * - To get `evictions`, call `createEvictionMemory()` from `controller`. Pass that object to `sendWrites` as the option `evictions`, and
+ *   its `answers()` to this function.
+ * - If you pass only some of the cluster's pods, include all pods of the `awaitedNamespaces`.
+ * - If the policy sets `waitForPods`, pass `replicas`, as `awaitedWorkloads` describes.
+ * - When your program stops, send the `withdrawalWrites`.
+ *
+ * If the state stored on the Lease is missing, it finds the running updates from the nodes, and repeats the canary step.
+ *
  * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
  * @example
  * const plan = planConductor({ pool: 'gpu', lease, nodes, pods, budgets }, { maxUnavailable: 2, canary: 1, soak: '1h' }, new Date());

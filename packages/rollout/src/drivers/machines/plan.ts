@@ -70,6 +70,19 @@ const steps: readonly Step[] = [
  * other. Apply the writes of each in order, and stop at the first that fails. A plan writes each object at most once. If it is empty,
  * `explain` says why. Use it in a controller. Without access to Machines, use `planConductor`; to look ahead, `forecastPool`.
  *
+ * Pass the same policy to `planPool` and `explain`, so that the explanation matches the decisions. Use each decision's `reliesOn` and the
+ * function `requeueAfter` as you would with `planNodes`. To delay a node for a reason of your own, add the reason to `snapshot.blockers`.
+ *
+ * - Validate the policy with `checkPolicy`. `planPool` and `planRollout` ignore unknown keys, and `runPoolController` rejects only keys
+ *   that look like a misspelling of a known key.
+ * - A malformed MachineDeployment stops the rollout of its pool. Any other malformed object is skipped, and `explain(…).unreadable` lists
+ *   it.
+ * - Plans delete, preserve and adopt Machines. They do not create machines, or mark a Machine `Unknown` when its node is not ready. The
+ *   provider must do both. Node conditions are not copied to `Machine.status`.
+ * - If two or more nodes are down, and their number exceeds `maxUnavailable`, a zone or the network has probably failed. No drain is then
+ *   forced and no machine replaced just because a node is down. Nodes that the node agent may be restarting do not count as down.
+ * - Pods with volumes are evicted in parallel. A drain waits for a volume to detach only if `snapshot.attachedNames` lists the volume.
+ *
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
  * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
  */
