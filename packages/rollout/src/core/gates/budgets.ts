@@ -48,7 +48,10 @@ const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
 /** How long after an update its evicted pods may take to become ready again. */
 const recoveryMilliseconds = 30 * minute;
 
-/** A node whose budgets our own updates use up waits uncordoned. */
+/**
+ * A node whose budgets our own updates use up waits uncordoned. If two pools each start a drain at the same instant, both drains can still
+ * compete for one budget.
+ */
 function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { name }: RolloutNode): Blocker | undefined {
   const short = disruptions.short(name);
   if (short === undefined) return undefined;
