@@ -1,4 +1,4 @@
-# One image for the controller, the webhook, the conductor and the agent's installer: see docs/start/build-the-image.md.
+# One image for the controller, the webhook, the conductor and the agent's installer: see docs/start/install.md.
 
 # Every FROM names its platform, because buildah 1.33 would otherwise keep that of the stage before. It knows TARGETPLATFORM only if
 # that is declared without a default. In BuildKit 0.12 such a declaration empties it, so its value is saved first.

@@ -16,7 +16,7 @@ const [kind, key] = [resources.validatingWebhookConfigurations, { name: 'gardene
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] };
 
 /**
- * Includes Helm's part of "Upgrade" and "Uninstall" in docs/without-gardener/install.md:
+ * Includes Helm's part of docs/upgrading.md, and of "Uninstall" in docs/without-gardener/install.md:
  *
  *     helm upgrade gardener-inplace ../gardener-inplace/charts/gardener-inplace \
  *       --namespace inplace --reuse-values --set image=IMAGE
