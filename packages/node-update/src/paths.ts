@@ -15,7 +15,7 @@ export const paths = {
   commandTrace: '/var/lib/gardener-inplace-node-agent/end-of-os-update.log',
   /** The last applied config, shared with gardener-node-agent. */
   foreignLastApplied: '/var/lib/gardener-node-agent/last-applied-osc.yaml',
-  /** gardener-node-agent's list of remaining work. Removed when this agent takes over. */
+  /** gardener-node-agent's list of remaining work. Removed when this agent takes over, so that outdated work is never resumed. */
   foreignChanges: '/var/lib/gardener-node-agent/last-computed-osc-changes.yaml',
   machineName: '/var/lib/gardener-node-agent/machine-name',
   bootstrapToken: '/var/lib/gardener-node-agent/credentials/bootstrap-token',
