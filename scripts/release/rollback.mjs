@@ -13,11 +13,22 @@ import { rollOutMixed } from './mixed-pools.mjs';
 import { changelogEntry } from './publishing.mjs';
 import { runIn, scope, writeFiles } from './sandbox.mjs';
 
-/** These stand in for the previous release until there is one, oldest first. They are also baselines of `npm run check -- api`. */
+/**
+ * These stand in for the previous release until there is one, oldest first. They are also baselines of `npm run check -- api`.
+ * Each comment says what that build and the older ones lack. These are the reasons for the steps for going back in docs/upgrading.md.
+ */
 const beforeFirstRelease = [
+  // The controller does not delete pools, so it never removes the finalizer of a MachineDeployment.
   '1330c7a4ea57332a7456c0b007bd05e8bbde76d6',
+  // `roll` does not drain. It takes the cordon of a newer `roll` for a user's cordon.
+  // The agent obeys only one InPlacePool. If several pools select its node, all skip the node with POOL_OVERLAP.
+  // The controller never answers a control plane node's request to reboot.
   '19d03a028f167bf30e3257c5b6edaf03b7258dbd',
+  // The programs forget that a failing workload has stopped the rollout.
+  // A drain does not store how long it has been asking pods to leave. A drain that runs during the upgrade gets its whole timeout again.
   '417bbd0b1aed7f0166ed6ae172a4797c89d206a6',
+  // The programs take an exclusion label with the value `true` for another tool's, and do not return the node to its load balancers.
+  // The controller cannot continue an update that `kubectl inplace request` asked for.
   '0d44562e53ca4047a321b7b4a33f2edfe1c2ec92',
 ];
 
