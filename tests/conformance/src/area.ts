@@ -25,8 +25,8 @@ export interface Area {
 }
 
 /**
- * A rule by which these packages answer otherwise than upstream on purpose. `mark` names the row of docs/reference/differences.md
- * that says why. `when` looks at the input alone, never at a case id.
+ * A rule by which these packages answer otherwise than upstream on purpose. `mark` names the entry that says why, in the
+ * differences.md of tests/conformance or docs/reference. `when` looks at the input alone, never at a case id.
  */
 export interface Difference {
   readonly mark: string;

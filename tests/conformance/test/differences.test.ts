@@ -5,7 +5,8 @@ import { loadAdapters, type Adapters } from '../src/adapters.js';
 import { expectedAreas } from '../src/expected-areas.js';
 
 const sources = join(import.meta.dirname, '../src');
-const document = readFileSync(join(import.meta.dirname, '../../../docs/reference/differences.md'), 'utf8');
+const pages = ['../differences.md', '../../../docs/reference/differences.md'];
+const document = pages.map((page) => readFileSync(join(import.meta.dirname, page), 'utf8')).join('\n');
 const namesIn = (folder: string): readonly string[] =>
   existsSync(join(sources, folder)) ? readdirSync(join(sources, folder)).filter((name) => !name.startsWith('.')) : [];
 const caseFiles = [...new Set([...namesIn('adapters'), ...namesIn('differences').map((name) => basename(name, '.ts'))])];
@@ -25,7 +26,7 @@ describe('adapters and differences', () => {
     );
   });
 
-  it('every difference has its entry in docs/reference/differences.md', () => {
+  it('every difference has its entry in differences.md, here or in the manual', () => {
     const marks = loaded.flatMap(({ differences }) => differences.map(({ mark }) => mark));
     expect(marks.filter((mark) => !document.includes(`** <!-- ${mark} -->\n`))).toEqual([]);
   });

@@ -90,7 +90,7 @@ describe('a case in the words of GEP-0031', () => {
 
 describe('the table of what GEP-0031 cannot say', () => {
   it('names every field that a case may keep, with the reason', () => {
-    const document = readFileSync(join(import.meta.dirname, '../../../docs/reference/differences.md'), 'utf8').replace(/\s+/g, ' ');
+    const document = readFileSync(join(import.meta.dirname, '../differences.md'), 'utf8').replace(/\s+/g, ' ');
     const kept = [...shootFields, ...shootWithoutCounterpart, ...workerWithoutCounterpart].filter(({ keptBecause }) => keptBecause);
     expect(kept.filter(({ name, keptBecause }) => !document.includes(`- \`${name}\`: ${keptBecause}.`)).map(({ name }) => name)).toEqual(
       [],

@@ -17,10 +17,11 @@ describe('comparing two nodes', () => {
 });
 
 describe('an intended difference', () => {
-  const page = readFileSync(join(import.meta.dirname, '../../../../docs/reference/differences.md'), 'utf8');
+  const pages = ['../../../conformance/differences.md', '../../../../docs/reference/differences.md'];
+  const entries = pages.map((page) => readFileSync(join(import.meta.dirname, page), 'utf8')).join('\n');
 
   it.each([...new Set(intended.map(({ name }) => name))])('%s is documented', (name) => {
-    expect(page).toContain(`** <!-- ${name} -->\n`);
+    expect(entries).toContain(`** <!-- ${name} -->\n`);
   });
 
   it.each([

@@ -9,7 +9,7 @@ export interface Difference {
 }
 
 interface Intended {
-  /** Of the entry in docs/reference/differences.md. */
+  /** Of the entry in the differences.md of tests/conformance or docs/reference. */
   readonly name: string;
   readonly key: RegExp;
   /** Limits it to checkpoints with a matching title. */
