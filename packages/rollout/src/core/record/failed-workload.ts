@@ -14,7 +14,7 @@ export interface Accused {
 
 /**
  * A workload that was well before, has failed on updated nodes, and has not run on one since. After five minutes of that it stands against
- * the version: see docs/behavior/health.md. Times are RFC 3339.
+ * the version: see docs/control/health.md. Times are RFC 3339.
  */
 export interface FailedWorkload {
   /** As people name it, such as `Deployment` and `apps/shop`. */

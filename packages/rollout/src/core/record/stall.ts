@@ -1,4 +1,6 @@
 // The clock that says how long a pool has waited without progress. It is only a signal, so no decision reads it.
+// Progress is a pod that leaves a draining node, the end of a drain or an update, a new rollout, or a decision to set something aside.
+// A repeated drain, a soak that starts over and a restart of the program are not, or a pool that goes in circles would never be reported.
 import { amount, flag, map, moment, object, text } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
