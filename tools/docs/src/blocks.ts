@@ -1,8 +1,9 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import type { Block } from './page.js';
 import type { Shell } from './shell.js';
+import { addFields } from './tasks.js';
 
 interface Command {
   readonly script: string;
@@ -37,7 +38,12 @@ export async function runBlock(block: Block, folder: string, shell: Shell): Prom
 }
 
 /** Writes the block's file, if it is one, and returns what to run. */
-function prepare({ language, code, line, attributes: { file } }: Block, folder: string): readonly Command[] {
+function prepare({ language, code, line, attributes: { file, 'add-to': poolFile } }: Block, folder: string): readonly Command[] {
+  if (poolFile !== undefined) {
+    const pool = join(folder, poolFile);
+    writeFileSync(pool, addFields(readFileSync(pool, 'utf8'), code));
+    return [];
+  }
   if (file === undefined && language === 'sh') return [{ script: code, expected: [] }];
   if (file === undefined && language === 'console') return code.split(/^\$ /m).slice(1).map(parseExchange);
   const isProgram = file === undefined && (language === 'js' || language === 'ts');

@@ -4,7 +4,7 @@ import { type Block, isManual, isReadme, type Page } from './page.js';
 const width = 120;
 const readmeLines = { least: 20, ofPackage: 60, ofRoot: 150 };
 const languages = ['sh', 'console', 'js', 'ts', 'text', 'mermaid'];
-const attributeNames = ['file', 'exit', 'until', 'covered-by', 'lines'];
+const attributeNames = ['file', 'add-to', 'exit', 'until', 'covered-by', 'lines'];
 
 type Exists = (path: string) => boolean;
 type Read = (path: string) => string;
@@ -64,7 +64,7 @@ function blockProblem({ language, attributes, code }: Block, exists: Exists, rea
   const coveredBy = attributes['covered-by'];
   if (coveredBy !== undefined)
     return coveredBy !== '' && exists(coveredBy) ? coverageProblem(code, coveredBy, read(coveredBy)) : `${coveredBy} does not exist`;
-  if (attributes['file'] !== undefined) return undefined;
+  if (attributes['file'] !== undefined || attributes['add-to'] !== undefined) return undefined;
   if (language === 'console' && !code.startsWith('$ ')) return 'a console block starts with "$ "';
   if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code)) return 'commands in a text block are not run; use sh or console';
   return languages.includes(language) ? undefined : `this block would not be run; add file= or use ${languages.join(', ')}`;

@@ -8,6 +8,7 @@ import { formProblems } from './form.js';
 import { isManual, type Page, parsePage } from './page.js';
 import { needsPromtool, providePromtool } from './promtool.js';
 import { fillStore } from './store.js';
+import { allTasks, taskProblems, withSamplePool } from './tasks.js';
 
 const root = join(import.meta.dirname, '../../..');
 const exists = (path: string): boolean => existsSync(join(root, path));
@@ -102,8 +103,10 @@ const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.start
 report('widths, links and lengths', [
   ...unknown.map((path) => `${path}: no such page`),
   ...formProblems(pages, exists, read).filter(isChosen),
+  ...taskProblems(pages).filter(isChosen),
 ]);
-const runnable = pages
+const tasksTogether = { ...parsePage('docs/control: all tasks in one pool', ''), blocks: allTasks(pages) };
+const runnable = [tasksTogether, ...pages.map((page) => withSamplePool(page, pages))]
   .filter(({ path, blocks }) => isChosen(path) && isManual(path) && blocks.some(isRunnable))
   .flatMap((page) => forEachCluster(withSetup(page, pages)))
   .filter(({ cluster }) => values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'));
