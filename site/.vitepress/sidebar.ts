@@ -1,17 +1,22 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import type { DefaultTheme } from 'vitepress';
+import { pageOf } from '../src/content.js';
+import { repository } from '../src/folders.js';
 
 /** The sidebar is the list "All pages" of docs/README.md: a group for each of its headings. */
 export function readSidebar(content: string): DefaultTheme.SidebarItem[] {
-  const [, contents = ''] = readFileSync(join(content, 'index.md'), 'utf8').split('\n## All pages\n');
+  const [, contents = ''] = readFileSync(join(repository, 'docs/README.md'), 'utf8').split('\n## All pages\n');
   const groups = contents
     .split('\n### ')
     .slice(1)
     .map((section, index) => ({
       text: section.slice(0, section.indexOf('\n')),
       collapsed: index > 0,
-      items: [...section.matchAll(/^- \[(.+?)\]\(\.(\/.+?)\)/gm)].map(([, text = '', link = '']) => ({ text, link })),
+      items: [...section.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text = '', link = '']) => ({
+        text,
+        link: `/${pageOf(posix.join('docs', link))}`,
+      })),
     }));
 
   const listed = groups.flatMap(({ items }) => items.map(({ link }) => link));

@@ -26,7 +26,7 @@ function listFiles(): string[] {
 }
 
 /** Where a file or folder of the repository is on the site. VitePress skips names that start with a dot, and reads others as downloads. */
-function pageOf(path: string): string {
+export function pageOf(path: string): string {
   if (path === 'docs/README.md') return 'index.md';
   if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path))) return path.slice('docs/'.length);
   return isImage(path) ? `repository/${path}` : `repository/${path.replaceAll('.', '-')}.md`;

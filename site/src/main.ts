@@ -52,6 +52,8 @@ async function main(): Promise<void> {
   writeContent({
     'shoot-checker': '<ClientOnly><ShootChecker /></ClientOnly>',
     'node-stepper': '<ClientOnly><NodeStepper /></ClientOnly>',
+    // The sidebar has this list.
+    'all-pages': '',
     exports: await writeApiReference(base),
   });
   await build(site, { base });

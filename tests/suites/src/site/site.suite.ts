@@ -27,6 +27,9 @@ const searches = [
   ['PODS_NOT_STARTING', 'reference/codes.html#row-pods_not_starting'],
   ['judgeShoot', 'reference/apis.html#row-judgeshoot'],
   ['node stuck draining', 'troubleshoot.html'],
+  ['notify slack', 'control/checks-and-hooks.html'],
+  ['maintenance window', 'control/policy.html'],
+  ['PDB', 'control/drains.html'],
   ['kured', 'without-gardener/kured.html'],
 ] as const;
 
@@ -45,7 +48,7 @@ async function search({ page, open, screenshot }: Reader): Promise<void> {
 
 async function drawDiagrams({ page, open, screenshot }: Reader): Promise<void> {
   const paths = [...readPages()].filter(([, html]) => html.includes('<figure class="diagram"')).map(([path]) => path);
-  expect(paths).toEqual(expect.arrayContaining(['concepts/components.html', 'concepts/life-of-a-node.html', 'concepts/bad-versions.html']));
+  expect(paths).toEqual(expect.arrayContaining(['how-it-works.html', 'control/health.html']));
   for (const path of paths) {
     await open(path);
     for (const figure of await page.locator('figure.diagram').all()) await figure.locator('svg').first().waitFor();
@@ -61,9 +64,17 @@ async function lookUpFunction({ page, open }: Reader): Promise<void> {
   expect(await page.locator('.col-content').innerText()).toContain('Decides whether a Shoot may be created or updated');
 }
 
+async function showHomePage({ page, open, screenshot }: Reader): Promise<void> {
+  await open('');
+  await page.waitForFunction(`document.querySelector('main img[alt^="Timeline"]').naturalWidth > 0`);
+  expect(await page.locator('main').innerText()).not.toContain('All pages');
+  await screenshot('home');
+}
+
 describe.each([desktop, phone])('at $width pixels', (screen) => {
   test.each([
     ['one of the first five results of a search leads to the page', search],
+    ['the home page has the timeline, and leaves the list of pages to the sidebar', showHomePage],
     ['every diagram is drawn', drawDiagrams],
     ['the API reference explains a function', lookUpFunction],
     ['each example Shoot gets its verdict, impact and path', checkExamples],
@@ -74,10 +85,34 @@ describe.each([desktop, phone])('at $width pixels', (screen) => {
   ])('%s', async (_, work) => readSite(await site.url, screen, work));
 });
 
+const manualPages = (): string[] => [...readPages().keys()].filter((path) => !/^(repository\/|404)/.test(path));
+
+/** Runs in the browser: the samples that scroll sideways, and the rows of tables or drawings that are wrapped. */
+const findBrokenSamples = String.raw`[
+  ...[...document.querySelectorAll('.vp-doc pre')].filter((sample) => sample.scrollWidth > sample.clientWidth),
+  ...[...document.querySelectorAll('.vp-doc pre .line')]
+    .filter((line) => /\S {2,}\S.* {2,}\S|[│─]/.test(line.textContent))
+    .filter((line) => line.offsetHeight > parseFloat(getComputedStyle(line).lineHeight)),
+].map((element) => element.textContent)`;
+
+test('every sample of the manual is whole on a desktop', async () =>
+  readSite(await site.url, desktop, async ({ page, open, screenshot }) => {
+    const broken: string[] = [];
+    for (const path of manualPages()) {
+      await open(path);
+      for (const width of [1280, 1920, desktop.width]) {
+        await page.setViewportSize({ width, height: 800 });
+        broken.push(...(await page.evaluate<string[]>(findBrokenSamples)).map((text) => `${path} at ${width} pixels: ${text}`));
+      }
+      if (path.startsWith('start/')) await screenshot(basename(path, '.html'));
+    }
+    expect(broken).toEqual([]);
+  }));
+
 test('every page of the manual fits a phone', async () =>
   readSite(await site.url, phone, async ({ open, fitsScreen }) => {
     const tooWide: string[] = [];
-    for (const path of [...readPages().keys()].filter((each) => !/^(repository\/|404)/.test(each))) {
+    for (const path of manualPages()) {
       await open(path);
       if (!(await fitsScreen())) tooWide.push(path);
     }
