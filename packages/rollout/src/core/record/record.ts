@@ -16,7 +16,7 @@ export interface Slot {
 /** The value of the node's `last-update` annotation once this slot has ended. */
 export const slotId = ({ target, since }: Slot): string => `${target}@${since}`;
 
-/** The selected nodes of a pool. See "The pool record" in docs/architecture.md. */
+/** The selected nodes of a pool. See "The pool record" in packages/rollout/src/README.md. */
 export interface PoolRecord {
   readonly templateHash: string;
   /** By node name. */
