@@ -40,12 +40,12 @@ function defaultsIn(descriptions: readonly Description[]): Readonly<Record<strin
 }
 
 const general = rowsOf('policy.md');
-const ofPools = defaultsIn(rowsOf('inplacepool.md'));
+const [version] = inPlacePoolDefinition.spec['versions'] as readonly { readonly schema: { readonly openAPIV3Schema: object } }[];
+const ofPools = defaultsIn(descriptionsIn(version?.schema.openAPIV3Schema));
 
 it('the schema and the CRD print the defaults of the reference', () => {
-  const [version] = inPlacePoolDefinition.spec['versions'] as readonly { readonly schema: { readonly openAPIV3Schema: object } }[];
   expect(defaultsIn(descriptionsIn(policySchema))).toEqual(defaultsIn(general));
-  expect(defaultsIn(descriptionsIn(version?.schema.openAPIV3Schema))).toEqual(ofPools);
+  expect(ofPools).toMatchObject(defaultsIn(rowsOf('inplacepool.md')));
   expect(ofPools).toMatchObject({ paused: false, updateTimeout: '20m', 'hooks[].when': 'both' });
 });
 

@@ -49,7 +49,7 @@ const fixes: Readonly<Record<string, string>> = {
   SELECTION: 'In a manual pool, run `kubectl inplace select NODE` or `kubectl inplace roll`.',
   SET_ASIDE: 'To include the node again, run `kubectl inplace set-aside NODE --undo`.',
   SEVERAL_BUDGETS: 'Change the selectors so that only one PodDisruptionBudget covers the pod.',
-  TWO_ETCD_MEMBERS: 'Add a third member, or [accept the outage](../behavior/rollouts.md#control-plane-nodes).',
+  TWO_ETCD_MEMBERS: 'Add a third member, or [accept the outage](../without-gardener/control-plane.md#two-etcd-members).',
   UNREADABLE: 'Correct the field that `kubectl inplace status -o yaml` lists under `unreadable`.',
 } satisfies Partial<Record<BlockerCode, string>>;
 

@@ -27,7 +27,7 @@ export function kindsOfPool(): Generated {
   const differences = Object.values(JSON.parse(readFileSync(join(root, source), 'utf8')) as Readonly<Record<string, Difference>>);
   const lines = blocks(
     ['# Kinds of pool'],
-    prose(`One planner rolls out every [kind of pool](../concepts/components.md#kinds-of-pool), so a rule normally holds for all kinds. This
+    prose(`One planner rolls out every [kind of pool](../how-it-works.md#kinds-of-pool), so a rule normally holds for all kinds. This
       page lists the intended exceptions, for maintainers who change the planner.
 
       The tests in \`packages/rollout/test/stories\` run the same scenarios against each kind. They fail if a difference is missing from

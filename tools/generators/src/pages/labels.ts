@@ -46,7 +46,7 @@ const introduction = `The controller and the node agent coordinate an update thr
   [States of a pool](states.md#conditions).
 
   "The controller" stands for the program that runs the rollout. Depending on the
-  [kind of pool](../concepts/components.md#kinds-of-pool), that is this project's controller, machine-controller-manager,
+  [kind of pool](../how-it-works.md#kinds-of-pool), that is this project's controller, machine-controller-manager,
   \`kubectl inplace roll\` or your program with \`runNodeRollout\`. Not every program sets every key.
 
   Some facts have two spellings, called vocabularies: \`gep\` is that of the proposal GEP-0031, and \`shipped\` is what Gardener uses. This

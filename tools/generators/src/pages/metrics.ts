@@ -44,7 +44,7 @@ async function standardMetrics(): Promise<string[]> {
 
 const nodeStates = [
   ['`failed`', "The node's update has failed."],
-  ['`ill`', 'The node has been [unhealthy](../behavior/health.md) since its update.'],
+  ['`ill`', 'The node has been [unhealthy](../control/health.md) since its update.'],
   ['`updating`', 'The node is being drained or updated, or has yet to pass its checks.'],
   ['`unavailable`', 'The node is cordoned, not ready or missing, and is not being updated.'],
 ];

@@ -49,7 +49,7 @@ export function stateMachine(): Generated {
     prose(`During an in-place update, a node moves through phases, which \`kubectl inplace status\` shows. The phase follows from the Node's
       [labels, annotations and conditions](labels.md). This page lists all ${phases.length} phases and the ${transitions.length} transitions
       between them, for looking up a phase or writing your own controller. For an introduction, read
-      [The life of a node](../concepts/life-of-a-node.md).
+      [The life of a node](../how-it-works.md#the-life-of-a-node).
 
       Normally, a node goes from \`Idle\` through \`Candidate\`, \`Draining\`, \`Ready\`, \`Updating\` and \`Succeeded\` back to \`Idle\`.
       The phase \`Ready\` means ready for the update. It is unrelated to the Node condition \`Ready\`.`),
