@@ -31,8 +31,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
   readonly target: string | (() => string);
   /**
    * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is called once per attempt, and again only after
-   * a stop, a crash or a retry, and a new drain. `signal` aborts at the policy's `updateTimeout` and when the rollout's own signal does, and
-   * for no other reason. Default: agents update the nodes.
+   * a stop, a crash, a lost connection or a retry, and a new drain. `signal` aborts at the policy's `updateTimeout` and when the rollout's
+   * own signal does, and for no other reason. Default: agents update the nodes.
    */
   readonly update?:
     | ((node: Node & N & { readonly metadata: { readonly name: string } }, target: string, signal: AbortSignal) => unknown)
