@@ -57,7 +57,14 @@ const flags = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-const usage = (name: string, summary: string): string => `${name} --config FILE
+const usage = (name: string, summary: string): string => `Examples:
+  # Check a configuration
+  ${name} --config config.yaml --check
+
+  # Run with that configuration
+  ${name} --config config.yaml
+
+usage: ${name} --config FILE
 
 ${summary}
 
@@ -93,7 +100,7 @@ async function serve<Config extends CommonConfig>(program: Program<Config>, conf
   const { name, version } = program;
   const port = config.probePort ?? program.defaultProbePort;
   const log = createLogger({ level: config.logLevel, fields: { component: name, ...program.logFields?.(config) } });
-  for (const warning of program.warningsOf?.(config) ?? []) log.warn({ file: configFile, warning }, 'Configuration is doubtful');
+  for (const warning of program.warningsOf?.(config) ?? []) log.warn({ file: configFile, warning }, 'Configuration has a warning');
   const metrics = createMetrics({ program: name, version, withProcess: port !== undefined });
   let probes: ProbeServer | undefined;
   const first: readonly ShutdownStep[] = [

@@ -71,7 +71,8 @@ describe('gardener-inplace-node-agent', () => {
 
   it('explains itself when asked', () => {
     const { status, stdout } = spawnSync(process.execPath, [program, '--help'], { encoding: 'utf8' });
-    expect([status, stdout.split('\n')[0]]).toEqual([0, 'gardener-inplace-node-agent --config FILE']);
+    expect([status, stdout.split('\n')[0]]).toEqual([0, 'Examples:']);
+    expect(stdout).toContain('usage: gardener-inplace-node-agent --config FILE');
     expect(spawnSync(process.execPath, [program, '--what'], { encoding: 'utf8' }).status).toBe(1);
   });
 

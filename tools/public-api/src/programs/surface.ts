@@ -30,9 +30,12 @@ export async function readSurface(checkout: string): Promise<Surface> {
     readPaths(checkout),
     ...Object.values(programs).map((name) => help(name, '--help')),
   ]);
-  const flags = Object.keys(programs).map((name, index) => [name, flagsIn(usages[index] ?? '')] as const);
+  const flags = Object.keys(programs).map((name, index) => [name, flagsIn(withoutExamples(usages[index] ?? ''))] as const);
   return { 'installed commands': commandsOf(checkout), ...helpPages(pages), ...Object.fromEntries(flags), ...paths };
 }
+
+/** In an example, a flag with its value would look like a flag that takes none. */
+const withoutExamples = (help: string): string => help.replace(/^Examples:[^]*?^usage:/m, '');
 
 const commandsOf = (checkout: string): readonly string[] =>
   readdirSync(join(checkout, 'packages')).flatMap((name) => {
