@@ -11,7 +11,7 @@ it.each([
   `${newer}, inplace.gardener.cloud/cordoned-by`,
   `${newer}, the PreferNoSchedule taint`,
   'left behind: node.machine.sapcloud.io/not-invented-yet',
-  'slots left in the record: worker-1',
+  'nodes still selected in the stored state: worker-1',
 ])('a release may leave behind an annotation that it does not know, but not: %s', (detail) => {
   expect(excuseNewerAnnotations(concluded(newer, detail), 'HEAD')).toEqual(concluded(detail));
 });

@@ -67,7 +67,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: >-
-            Pool {{ $labels.pool }} needs a person
+            Pool {{ $labels.pool }} needs manual action
             {{- with printf "gardener_inplace_pool_problem{namespace=%q, job=%q, pool=%q} == 1" $labels.namespace $labels.job $labels.pool | query }}
             ({{ first . | label "reason" }}{{ with first . | label "node" }} on node {{ . }}{{ end }}){{ end }},
             while other nodes are still being updated.
@@ -149,8 +149,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: >-
-            {{ with $labels.job }}The conductor of pool {{ reReplaceAll "^inplace-conductor-" "" . }} is not running, or cannot read its pool
-            {{- else }}No conductor is running{{ end }}.
+            {{ with $labels.job }}The roll Deployment of pool {{ reReplaceAll "^inplace-conductor-" "" . }} is not running,
+            or cannot read its pool
+            {{- else }}No Deployment of kubectl inplace roll is running{{ end }}.
           description: &read-conductor-log |-
             {{- if $labels.job -}}
             Read its log:
@@ -170,7 +171,8 @@ groups:
         for: 25m # The range is 15m because a node that refuses writes is tried again only every ten minutes.
         labels: { severity: warning }
         annotations:
-          summary: Requests or reconciles of the conductor of pool {{ reReplaceAll "^inplace-conductor-" "" $labels.job }} keep failing.
+          summary: >-
+            Requests or reconciles of the roll Deployment of pool {{ reReplaceAll "^inplace-conductor-" "" $labels.job }} keep failing.
           description: *read-conductor-log
           runbook_url: docs/monitor.md#inplaceconductorfailing
   - name: gardener-inplace-admission

@@ -350,7 +350,7 @@ spec:
                         pattern: ^[\w./-]{1,320}\*?$
                     workloadNamespaces:
                       maxItems: 100
-                      description: "The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and disruption budgets, hold regardless. Default: all namespaces."
+                      description: "The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply regardless. Default: all namespaces."
                       type: array
                       items:
                         maxLength: 5000

@@ -41,7 +41,7 @@ function work({ order, next }: Journal, isWithdrawn: boolean): Journal['next'] {
   const running = os('version');
   if (running === target) return 'report';
   if (os('boot-id') !== bootID) throw new Error(`the machine has booted ${running} instead of ${target}`);
-  if (isWithdrawn) throw new Error('the node was uncordoned or given back, so it may have pods again');
+  if (isWithdrawn) throw new Error('the node was uncordoned or its update was canceled, so it may have pods again');
   if (next === 'install') execFileSync(osTool, ['install', target], { stdio: 'inherit' });
   // The shutdown may kill this command, so its end says nothing. If no reboot follows, the controller's timeout fails the node.
   else spawnSync(osTool, ['reboot'], { stdio: 'inherit' });

@@ -11,7 +11,7 @@ async function main([version = '', ...others]: readonly string[]): Promise<void>
   const client = await createKubeClient({ userAgent: 'playground' });
   const count = await installKernel(client, version);
   await client.close();
-  if (count === 0) throw new Error('this cluster has no stand-in hosts; paste the export line of the playground');
+  if (count === 0) throw new Error('this cluster has no simulated hosts; paste the export line of the playground');
   console.log(`installed ${version} on ${count} hosts`);
 }
 

@@ -23,7 +23,7 @@ async function main(): Promise<void> {
   });
   if (values.help) return console.log(usage);
   const inPlacePool = values['in-place-pool'] ?? false;
-  console.log(inPlacePool ? 'Starting 4 stand-in hosts...' : 'Starting 15 simulated nodes and updating the automatic pool...');
+  console.log(inPlacePool ? 'Starting 4 simulated hosts...' : 'Starting 15 simulated nodes and updating the automatic pool...');
   const playground = await startPlayground({
     inPlacePool,
     nodesOnly: values['nodes-only'] ?? false,

@@ -69,7 +69,7 @@ function notReady({ questions }: Webhook): StartError {
   return new StartError('START_FAILED', {
     where: 'API server',
     detail: `after ${syncSeconds} s the webhook still cannot check ${reasons.join('; ')}`,
-    help: "check the kubeconfig and the account's rights, or list fewer questions",
+    help: "check the kubeconfig and the account's RBAC permissions, or list fewer questions",
   });
 }
 

@@ -34,7 +34,7 @@ async function run({ config, log, metrics, signal, clientOptions, serveProbes, d
     config.leaderElection === false ? undefined : createLeaderElector({ client: control, namespace, name: leaseName, clock, onFailure });
   metrics.setLeader(leaseName, false);
 
-  let cacheCheck = (): string | undefined => 'the rights are not checked yet';
+  let cacheCheck = (): string | undefined => 'the RBAC permissions are not checked yet';
   const url = await serveProbes({ healthz: { lease: () => elector?.check() }, readyz: { caches: () => cacheCheck() } });
   await checkAccess({ control, target, namespace, inPlacePools, policy, log, signal });
   if (signal.aborted) return 0;

@@ -37,7 +37,7 @@ export async function checkAccess({ control, target, namespace, inPlacePools, po
     const clusterOf = at === 0 ? 'machines' : 'nodes';
     if (result.status === 'fulfilled') continue;
     if (result.reason instanceof MissingAccessError) missing.push(result.reason);
-    else if (signal?.aborted !== true) log.warn({ err: result.reason, clusterOf }, 'Rights could not be checked');
+    else if (signal?.aborted !== true) log.warn({ err: result.reason, clusterOf }, 'RBAC permissions could not be checked');
   }
   if (missing.length > 0) throw new AggregateError(missing);
 }

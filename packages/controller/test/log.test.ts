@@ -36,12 +36,12 @@ const clientTo = async (url: string): Promise<ClosableKubeClient> => {
 
 describe('the log tells who starts the controller', () => {
   it('what it found, once it follows everything', async () => {
-    const line = await logged(await world(), 'Pools are followed');
+    const line = await logged(await world(), 'Watching pools');
     expect(line).toMatchObject({ level: 'info', namespace, pools: 1 });
   });
 
   it('that there is no pool where it was told to look', async () => {
-    const line = await logged(await world(), 'Pools are followed', { namespace: 'elsewhere' });
+    const line = await logged(await world(), 'Watching pools', { namespace: 'elsewhere' });
     expect(line).toMatchObject({ level: 'info', namespace: 'elsewhere', pools: 0 });
   });
 

@@ -131,7 +131,7 @@ describe('the images of a held-back config', () => {
     world.free = 16 * gibibyte - 1;
     memory.setSecret(secretOf(next));
     await run();
-    expect([report()?.state, report()?.detail, pulled()]).toEqual(['skipped', expect.stringContaining('is short'), []]);
+    expect([report()?.state, report()?.detail, pulled()]).toEqual(['skipped', expect.stringContaining('is too full'), []]);
     world.free += 1;
     await run();
     expect(report()?.state).toBe('staged');

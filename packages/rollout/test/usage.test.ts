@@ -27,7 +27,7 @@ describe('typical use', () => {
     expect(said[0]).toBe('the template changed');
     expect(said.at(-1)).toEqual([
       'node-01 Draining: drained, and the update starts next; no action needed',
-      'node-02 Candidate: the limit of 1 is used up by node-01 (being updated); no action needed',
+      'node-02 Candidate: maxUnavailable (1) is used up by node-01 (being updated); no action needed',
     ]);
   });
 

@@ -132,7 +132,9 @@ describe('9: the observer of progress', () => {
   });
 
   it('sees slots left in the record', () => {
-    expect(complaints(deployment(slot), updated, machine('new'))).toEqual(['machinedeployments/d: slots left in the record: n1']);
+    expect(complaints(deployment(slot), updated, machine('new'))).toEqual([
+      'machinedeployments/d: nodes still selected in the stored state: n1',
+    ]);
   });
 
   it('gives verdicts on every promise, in their order', () => {

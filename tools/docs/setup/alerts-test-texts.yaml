@@ -82,7 +82,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, pool: reboot }
             exp_annotations:
-              summary: Pool reboot needs a person (HOST_ERROR on node metal-1), while other nodes are still being updated.
+              summary: Pool reboot needs manual action (HOST_ERROR on node metal-1), while other nodes are still being updated.
               description: |-
                 See the cause, and what to do about it:
                   kubectl inplace explain reboot
@@ -143,7 +143,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, namespace: a, job: inplace-conductor-gpu }
             exp_annotations:
-              summary: The conductor of pool gpu is not running, or cannot read its pool.
+              summary: The roll Deployment of pool gpu is not running, or cannot read its pool.
               description: |-
                 Read its log:
                   kubectl logs -n a deployment/inplace-conductor-gpu --tail=50
@@ -153,7 +153,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, namespace: a, job: inplace-conductor-storage }
             exp_annotations:
-              summary: Requests or reconciles of the conductor of pool storage keep failing.
+              summary: Requests or reconciles of the roll Deployment of pool storage keep failing.
               description: |-
                 Read its log:
                   kubectl logs -n a deployment/inplace-conductor-storage --tail=50
@@ -198,7 +198,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning }
             exp_annotations:
-              summary: No conductor is running.
+              summary: No Deployment of kubectl inplace roll is running.
               description: |-
                 Look for Deployments named inplace-conductor-POOL:
                   kubectl get deployments -A

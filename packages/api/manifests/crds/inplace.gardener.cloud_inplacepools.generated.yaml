@@ -85,7 +85,7 @@ spec:
          "recoveryTimeout":{"description":"How long a node may be degraded or missing after its update before it counts as failed. Default: `30m`. The value is a duration such as 90s, 1h30m or 2d.","maxLength":5000,"x-kubernetes-int-or-string":true,"pattern":"^ *[+]?(0|([\\d.]+ ?[a-zµμ]+ ?)+) *$","x-kubernetes-validations":[{"rule":"type(self) == string || self == 0","message":"needs a unit, as in 600s or 10m"}]},
          "mayChange":{"maxItems":100,"description":"Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix. Default: none.","type":"array",
          "items":{"maxLength":5000,"type":"string","pattern":"^[\\w./-]{1,320}\\*?$"}},
-         "workloadNamespaces":{"maxItems":100,"description":"The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and disruption budgets, hold regardless. Default: all namespaces.","type":"array",
+         "workloadNamespaces":{"maxItems":100,"description":"The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply regardless. Default: all namespaces.","type":"array",
          "items":{"maxLength":5000,"type":"string","pattern":"^([a-z0-9-]{1,63}\\*?|\\*)$"}},
          "checks":{"maxItems":10,"description":"Requests or Prometheus queries that must pass before the update of a node, after it, or both. They are repeated, so they must not change anything. Default: none.","type":"array",
          "items":{"required":["name"],"type":"object",

@@ -10,10 +10,10 @@ export type PoolCall = Call & { readonly pool: string };
 const endings = { updated: 'has finished', failed: 'has failed', cancelled: 'was cancelled' } as const;
 
 function textOf({ when, pool, node, target, othersAway, outcome, cause }: PoolCall): string {
-  if (cause !== undefined) return `Pool ${pool} needs a person: ${cause}.`;
+  if (cause !== undefined) return `Pool ${pool} needs manual action: ${cause}.`;
   const news = when === 'before' ? 'is about to start' : outcome === undefined ? 'has ended' : endings[outcome];
   const others = othersAway === 0 ? 'No other node is' : othersAway === 1 ? '1 other node is' : `${othersAway} other nodes are`;
-  return `The update of node ${node} in pool ${pool}${target ? ` to ${target}` : ''} ${news}. ${others} away.`;
+  return `The update of node ${node} in pool ${pool}${target ? ` to ${target}` : ''} ${news}. ${others} out of service.`;
 }
 
 const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({

@@ -40,13 +40,13 @@ const wordings: Partial<Readonly<Record<Occasion, { readonly reason: string; rea
 
 /** The messages in the log, for the Events that no decision stands for. */
 const headlines = {
-  doubtful: 'Settings of pool are doubtful',
+  doubtful: 'Pool settings have a warning',
   started: 'Rollout started',
   release: 'Node is back in service',
   failed: 'Update of node failed',
   unwritable: 'Node refuses writes',
   undelivered: 'Notification given up',
-  stopped: 'Rollout needs a person',
+  stopped: 'Rollout needs manual action',
   completed: 'Rollout completed',
 } as const;
 

@@ -27,7 +27,7 @@ export function createFailingReads(clock: Clock) {
       if (!isKubeError(error)) return undefined;
       const lasted = outage.failed();
       if (lasted < quietMilliseconds) return undefined;
-      const cause = `the rollout stands still because it cannot ${what} (${error.code || error.reason}): ${error.message.slice(0, longestMessage)}`;
+      const cause = `the rollout is stalled because it cannot ${what} (${error.code || error.reason}): ${error.message.slice(0, longestMessage)}`;
       const blocker = { code: 'READ_FAILED', cause, help: blockerCodes.READ_FAILED.help, detail: cause };
       return { blocker, needsPerson: lasted >= outageMilliseconds };
     },

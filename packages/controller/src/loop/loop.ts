@@ -98,7 +98,7 @@ export function createLoop(options: LoopOptions): Loop {
     running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
   }
 
-  const { onRefused = (what, loss, err) => log.warn({ err, what, loss }, 'Optional right is missing') } = options;
+  const { onRefused = (what, loss, err) => log.warn({ err, what, loss }, 'Optional RBAC permission is missing') } = options;
   const caches = createClusterCaches(target, { readPod, clock, onFailure: onWatchFailure, onRefused });
   const heartbeats = createHeartbeatReader(target, caches, clock, onRefused);
   const watchChecks = [caches.nodes, caches.pods, caches.budgets].map(createWatchCheck);

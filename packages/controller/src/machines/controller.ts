@@ -125,7 +125,7 @@ export async function runPoolController(options: ControllerOptions, signal: Abor
 async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Promise<void> {
   const filled = await Promise.all(Object.values({ ...caches }).map(({ synced }) => synced));
   const pools = new Set(caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : []))).size;
-  if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Pools are followed');
+  if (filled.every(Boolean)) log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Watching pools');
 }
 
 /** With the default interval, enough for a restart of the API server. */

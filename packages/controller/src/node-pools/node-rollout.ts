@@ -84,7 +84,7 @@ export async function runNodeRollout(options: NodeRolloutOptions, signal?: Abort
     plan = await runNodePool(labelledPool(options, rivals), shared, AbortSignal.any([stop, guard.signal]));
     guard.signal.throwIfAborted();
   } catch (error) {
-    if (isBusy?.()) warnOfUpdate(`the rollout ends once its running updates have: ${describeError(error)}`);
+    if (isBusy?.()) warnOfUpdate(`the rollout ends once its running updates have finished: ${describeError(error)}`);
     throw error;
   } finally {
     await updates?.close();

@@ -171,7 +171,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
 
   // The first lists of a large cluster may take longer than any limit, so the time counts from the first pass.
   const isStuck = (): boolean => lastPass !== undefined && clock.monotonic() - lastPass > stuckMilliseconds;
-  options.onWatching?.({ live: () => (isStuck() ? 'no pass has ended for 10 minutes' : undefined), ready: () => unready });
+  options.onWatching?.({ live: () => (isStuck() ? 'no reconcile has finished for 10 minutes' : undefined), ready: () => unready });
   signal.addEventListener('abort', stop);
   try {
     if (!signal.aborted) await loop.run(driver, stopping.signal, stopping.signal);

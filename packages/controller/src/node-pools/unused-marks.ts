@@ -35,7 +35,7 @@ interface Options {
 
 /** What a conductor does without if it is denied, and what that is good for. */
 const optional: Readonly<Record<string, (node: string) => readonly [what: string, help: string]>> = {
-  close: (node) => [`close node ${node} to new pods`, 'let its jobs finish'],
+  close: (node) => [`taint node ${node} NoSchedule`, 'let its jobs finish'],
   stage: (node) => [`ask node ${node} to stage its update`, 'let nodes download before their drain'],
   cordon: (node) => [`cordon node ${node}`, 'drain nodes before they are selected'],
 };
@@ -93,7 +93,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
       const isUnknownMark = error !== undefined && /the conductor may (change only the|exclude)/.test(error.message);
       if (purpose === 'note' && isUnknownMark && !hasWarnedOfNote) {
         hasWarnedOfNote = true;
-        onWarning?.(`may not mark node ${object.name} (${error.message}); apply the manifests again to let its drain go on`);
+        onWarning?.(`may not label or annotate node ${object.name} (${error.message}); apply the manifests again to let its drain go on`);
       }
       const [what, help] = own(optional, purpose)?.(object.name) ?? [];
       if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code)) return false;
@@ -130,7 +130,7 @@ export function createUnusedMarks({ target, pool, dryRun, clock = systemClock, o
         if (failure === undefined) return;
       }
       onWarning?.(
-        `nodes of pool ${pool} may still be closed, cordoned or asked to stage (${failure}); run again, or uncordon those that are not selected and remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
+        `nodes of pool ${pool} may still be tainted, cordoned or asked to stage (${failure}); run again, or uncordon those that are not selected and remove the taint ${marks.closed} and the annotation ${marks.stagingRequest}`,
       );
     },
   };

@@ -150,12 +150,15 @@ describe('a Prometheus check', () => {
 });
 
 it.each<[Partial<PoolCall>, string]>([
-  [{}, 'The update of node node-1.lab in pool gpu is about to start. No other node is away.'],
+  [{}, 'The update of node node-1.lab in pool gpu is about to start. No other node is out of service.'],
   [
     { when: 'after', outcome: 'updated', target: 'v2', othersAway: 1 },
-    'The update of node node-1.lab in pool gpu to v2 has finished. 1 other node is away.',
+    'The update of node node-1.lab in pool gpu to v2 has finished. 1 other node is out of service.',
   ],
-  [{ when: 'after', outcome: 'failed', othersAway: 2 }, 'The update of node node-1.lab in pool gpu has failed. 2 other nodes are away.'],
+  [
+    { when: 'after', outcome: 'failed', othersAway: 2 },
+    'The update of node node-1.lab in pool gpu has failed. 2 other nodes are out of service.',
+  ],
 ])('a hook posts %j', async (facts, text) => {
   expect(await ask(checkOf({ url: endpoint.url }, { kind: 'hook', ...facts }))).toBe('passes: answered 200');
   expect(endpoint.received).toMatchObject([{ method: 'POST', headers: { 'content-type': 'application/json' } }]);

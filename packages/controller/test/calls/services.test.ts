@@ -55,7 +55,7 @@ describe('examples/notifications.yaml', () => {
     const details = [await ask(checkOf({ ...plain, body: body! }, { kind: 'hook', target })), await ask(checkOf(plain, { kind: 'hook' }))];
     expect(details).toEqual([answer, 'answered 400']);
     expect(endpoint.received[0]?.body).toContain(
-      JSON.stringify(`The update of node node-1.lab in pool gpu to ${target} is about to start. No other node is away.`),
+      JSON.stringify(`The update of node node-1.lab in pool gpu to ${target} is about to start. No other node is out of service.`),
     );
   });
 

@@ -108,7 +108,7 @@ const checks: readonly Check[] = [
   {
     finding: {
       code: 'STALE_READY',
-      detail: 'the ready mark belongs to an earlier update',
+      detail: 'the ready-for-update label or condition belongs to an earlier update',
       help: 'no action needed: the controller removes it',
     },
     where: 'unmanaged',
@@ -117,7 +117,7 @@ const checks: readonly Check[] = [
   {
     finding: {
       code: 'CLAIM_WITHOUT_CANDIDATE',
-      detail: 'the node holds a slot, but its candidate label was removed',
+      detail: 'the node is being updated, but its candidate label was removed',
       help: 'no action needed: the update continues without the label',
     },
     where: 'unmanaged',
@@ -132,7 +132,7 @@ const checks: readonly Check[] = [
     finding: {
       code: 'HALF_A_CLAIM',
       detail: 'only one of the annotations target and selected-since is valid',
-      help: 'the controller restores them from the pool record',
+      help: 'the controller restores them from the stored state of the rollout',
     },
     where: 'unmanaged',
     found: ({ claim }, node) => {

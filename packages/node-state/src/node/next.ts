@@ -73,7 +73,7 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
 
 function helpFor(event: NodeEvent, found: NodeMarks): string {
   if (event === 'attempt-started') return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
-  return 'remove the marks of the earlier update; decodeNode and lint show them';
+  return 'remove the labels, annotations and conditions of the earlier update; decodeNode and lint show them';
 }
 
 /** What a user writes beyond the effects in the table. */

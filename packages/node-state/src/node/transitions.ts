@@ -63,8 +63,8 @@ const table = [
     'the node needs an update; the autoscaler must not remove it meanwhile',
   ),
   row('Candidate', 'template-reverted', 'orchestrator', 'Idle', backToService, 'the node no longer needs the update'),
-  row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'the pool has a free slot'),
-  row('Candidate', 'user-selected', 'user', 'Selected', byActor, 'in a manual pool a person chooses the node'),
+  row('Candidate', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon'], 'maxUnavailable allows another update'),
+  row('Candidate', 'user-selected', 'user', 'Selected', byActor, 'in a manual pool a user chooses the node'),
   row('Selected', 'user-unselected', 'user', 'Candidate', byActor, 'the drain has not started, so the selection can be undone'),
   row('Selected', 'slot-granted', 'orchestrator', 'Draining', ['claim', 'cordon', 'start over'], 'a user selected the node'),
   row(
@@ -82,7 +82,7 @@ const table = [
     'orchestrator',
     'Failed',
     ['claim', 'cordon'],
-    'the node keeps the slot that the previous orchestrator gave it',
+    'the previous orchestrator selected the node, so its update continues',
   ),
   row(
     'Selected',
@@ -109,7 +109,7 @@ const table = [
     'orchestrator',
     'Candidate',
     ['remove selected', 'drop claim', 'uncordon', 'close gate', 'remember update', 'remember refusal'],
-    'its pods could not leave in time, so it returns to service, frees its slot and is retried later',
+    'its pods could not leave in time, so it returns to service and is retried later',
   ),
   row(
     'Draining',
@@ -169,7 +169,7 @@ const table = [
     'orchestrator',
     'Draining',
     ['remove result', 'claim', 'cordon', 'start over'],
-    'a new target may fix the failure; the slot stays taken',
+    'a new target may fix the failure; the node still counts as unavailable',
   ),
   row(
     'Failed',
@@ -177,7 +177,7 @@ const table = [
     'orchestrator',
     'Failed',
     ['close gate'],
-    'the ready mark is removed so that the update does not start again',
+    'ready-for-update is removed so that the update does not start again',
   ),
   row(
     'Succeeded',
@@ -185,7 +185,7 @@ const table = [
     'orchestrator',
     'Succeeded',
     ['close gate'],
-    'the ready mark is removed before the node returns to service',
+    'ready-for-update is removed before the node returns to service',
   ),
   row(
     'Succeeded',

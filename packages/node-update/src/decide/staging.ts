@@ -75,5 +75,5 @@ export const stagingBackoff = (failures: number): number => 15_000 * 2 ** Math.m
 
 /** By default the kubelet evicts pods once less than 15 % of the image file system is free. Staging must not cause that. */
 export function diskShortage(path: string, { free, total }: { readonly free: number; readonly total: number }): string | undefined {
-  return total > 0 && free < 0.15 * total + 2 ** 30 ? `the disk of ${path} is short: staging needs 15 % and 1 GiB free` : undefined;
+  return total > 0 && free < 0.15 * total + 2 ** 30 ? `the disk of ${path} is too full: staging needs 15 % and 1 GiB free` : undefined;
 }

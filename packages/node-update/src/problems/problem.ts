@@ -133,7 +133,7 @@ export function diskProblem(error: unknown): Problem | undefined {
 function knownProblem(error: unknown): Problem | undefined {
   if (error instanceof ProblemError) return error.problem;
   if (!isForbidden(error)) return diskProblem(error);
-  const help = "add this right to the agent's role";
+  const help = "add this permission to the agent's role";
   return { code: 'ACCESS_MISSING', place: 'API server', detail: messageOf(error), help };
 }
 

@@ -46,7 +46,7 @@ export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[
       ...about,
       code: 'SEVERAL_BUDGETS',
       detail: 'more than one disruption budget covers the pod, so every eviction is an error',
-      help: 'change the selectors so that only one budget covers the pod',
+      help: 'change the selectors so that only one PodDisruptionBudget covers the pod',
     };
   }
   const [budget] = budgets as [PodDisruptionBudget];
@@ -59,11 +59,11 @@ export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[
     detail: `its disruption budget allows no ${lasting === undefined ? 'further eviction now' : `eviction ${lasting.why}`}`,
     help: isUnready(pod)
       ? [unreadyHelp, ...(lasting ? [lasting.help] : [])].join(', and ')
-      : (lasting?.help ?? 'get the other pods of the budget ready again'),
+      : (lasting?.help ?? 'get the other pods of the PodDisruptionBudget ready again'),
   };
 }
 
-const unreadyHelp = "the pod itself is not ready, so repair it or set the budget's unhealthyPodEvictionPolicy to AlwaysAllow";
+const unreadyHelp = "the pod itself is not ready, so repair it or set the PodDisruptionBudget's unhealthyPodEvictionPolicy to AlwaysAllow";
 
 export const isUnready = ({ status }: Pod): boolean =>
   status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') === true;
@@ -80,7 +80,7 @@ export function lastingRefusal(budget: PodDisruptionBudget): { readonly why: str
   if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) return undefined;
   return {
     why: 'even with all pods healthy',
-    help: 'an operator that manages the budget may open it during the drain; otherwise add replicas',
+    help: 'an operator that manages the PodDisruptionBudget may allow the eviction during the drain; otherwise add replicas',
   };
 }
 

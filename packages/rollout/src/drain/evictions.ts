@@ -114,7 +114,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
       ...eviction,
       room: (away) => Math.min(isDeadlocked ? most : Infinity, needed(away)),
       deadlock: isDeadlocked
-        ? deadlock(`its disruption budget lets ${most} of its pods be away, but more can run on no other node`)
+        ? deadlock(`its disruption budget lets ${most} of its pods be unavailable, but more than that fit on no other node`)
         : undefined,
     };
   }

@@ -35,7 +35,9 @@ export function bindingBlocker(eviction: Eviction, { budgets: chosen, rolloutSta
   if (closed === undefined) return undefined;
   return {
     ...blocker,
-    help: `it closed during this rollout, so wait until it opens again, or list ${budgetName(closed)} in drainDespiteImpossibleBudgets`,
+    help:
+      `it began to block during this rollout, so wait until it allows a disruption again, ` +
+      `or list ${budgetName(closed)} in drainDespiteImpossibleBudgets`,
   };
 }
 

@@ -1,7 +1,7 @@
 import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
-import { timestamp } from '../objects/time.js';
+import { shownTime, timestamp } from '../objects/time.js';
 
 /**
  * Node annotation, set by you. Leaves the node out of rollouts, as `kubectl inplace hold` does. The value is JSON with an optional `until`
@@ -63,6 +63,6 @@ export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefine
   const hold = node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
   if (hold === undefined) return undefined;
   const { until, reason } = hold;
-  const cause = `held until ${until ?? 'it is released'}${reason ? ` (${reason})` : ''}`;
+  const cause = `held until ${until === undefined ? 'it is released' : shownTime(until)}${reason ? ` (${reason})` : ''}`;
   return blocked('HELD', cause, { ...advice({ type: 'release', node: nameOf(node), intro: 'to end the hold,' }), until });
 }

@@ -29,7 +29,7 @@ const none = (meaning: string): BlockerCodeEntry => ({ needs: 'none', meaning, h
 const is = (traits: readonly Trait[], entry: BlockerCodeEntry): BlockerCodeEntry => ({ ...entry, traits });
 
 const retry = 'fix the cause, then retry the update';
-const select = 'select the node, or start a conductor';
+const select = 'select the node to start its update';
 
 /**
  * Every code that a `Blocker` of ours can have, with its meaning and default help. Later releases may add codes.
@@ -41,7 +41,7 @@ export const blockerCodes = {
   UNREADABLE: is(['urgent'], person('a MachineDeployment of the pool is malformed', 'fix the field listed under "unreadable"')),
   RECORD_UNREADABLE: is(
     ['urgent'],
-    person('the stored state of the rollout is damaged or has a newer format', 'upgrade, or remove the record'),
+    person('the stored state of the rollout is damaged or has a newer format', 'upgrade, or remove the stored state'),
   ),
   POOL_INVALID: is(['urgent'], person('the InPlacePool fails validation', 'correct the pool')),
   READ_FAILED: wait(
@@ -63,7 +63,10 @@ export const blockerCodes = {
   NODES_SKIPPED: wait('every waiting node is blocked for a reason of its own', 'see what these nodes wait for'),
   NOTHING_TO_SELECT: wait('no node can be selected now', 'if this lasts, check that the controller is running'),
   WAITING_FOR_SURGE: wait('surge machines are not available yet'),
-  NO_FREE_SLOT: wait('as many nodes are unavailable as the pool allows', 'wait for a free slot, or raise the limit'),
+  NO_FREE_SLOT: wait(
+    'as many nodes are unavailable as the pool allows',
+    'wait until a node is back in service, or allow more updates at once',
+  ),
   MIN_READY: is(['planned'], wait('an updated node counts as unavailable for `minReadySeconds`')),
   PODS_NOT_STARTING: is(['proof'], wait('pods fail or are slow to start on a recently updated node', 'check the events of its pods')),
   POOL_CHANGING: wait('only some MachineDeployments of the pool have the new template'),
@@ -136,7 +139,7 @@ export const blockerCodes = {
     'it starts when one is back',
   ),
   OTHER_ZONE_FIRST: is(['planned'], wait('another zone is updated first')),
-  HELD_BY_POD: is(['planned'], wait('a pod on the node has a do-not-disturb annotation', 'remove the mark to let the node start')),
+  HELD_BY_POD: is(['planned'], wait('a pod on the node has a do-not-disturb annotation', 'remove the annotation to let the node start')),
   STAGING: is(['planned'], wait('the next node fetches what its update needs before it is drained')),
   STAGING_FAILED: wait('the node could not fetch what its update needs, so it is not drained', 'fix the cause; the agent keeps retrying'),
   NO_REPORT: wait(
@@ -168,12 +171,18 @@ export const blockerCodes = {
   DRAIN: wait('pods are being evicted'),
   PODS_LEAVING: wait('pods are terminating, or have yet to leave', 'if this lasts, check the pod'),
   VOLUMES: wait('volumes are still attached or in use', 'if this lasts, check the CSI driver'),
-  BUDGET_USED_UP: wait('a PodDisruptionBudget allows no further eviction at the moment', 'get the other pods of the budget ready again'),
+  BUDGET_USED_UP: wait(
+    'a PodDisruptionBudget allows no further eviction at the moment',
+    'get the other pods of the PodDisruptionBudget ready again',
+  ),
   IMPOSSIBLE_BUDGET: person(
     'a PodDisruptionBudget allows no eviction although its pods are healthy',
     'wait for its operator, or add replicas',
   ),
-  SEVERAL_BUDGETS: person('several PodDisruptionBudgets cover a pod', 'change the selectors so that only one budget covers the pod'),
+  SEVERAL_BUDGETS: person(
+    'several PodDisruptionBudgets cover a pod',
+    'change the selectors so that only one PodDisruptionBudget covers the pod',
+  ),
   EVICTION_BLOCKED: wait('a PodDisruptionBudget or a webhook refused an eviction', 'the eviction is retried'),
   EVICTION_THROTTLED: wait('the API server asked to slow down', 'the eviction is retried after the delay that the server requested'),
   EVICTION_FORBIDDEN: person('the controller may not evict pods', 'allow the controller to create pods/eviction'),
@@ -181,7 +190,7 @@ export const blockerCodes = {
   FINALIZER: wait('a finalizer keeps a pod from being deleted', 'check that the controller responsible for it is running'),
   LONG_GRACE_PERIOD: wait('a pod may take long to terminate', 'allow for that time'),
   NODE_UNREACHABLE: wait('the node does not respond, so its pods may still be running', 'repair it, or power it off'),
-  DRAIN_GIVEN_UP: wait('the drain was canceled, because pods could not leave in time', 'the node is given back next'),
+  DRAIN_GIVEN_UP: wait('the drain was canceled, because pods could not leave in time', 'the node is uncordoned next'),
 
   // The update and what follows it.
   START: wait('the node is outdated, and becomes a candidate next'),

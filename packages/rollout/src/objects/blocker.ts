@@ -96,7 +96,7 @@ const actions: Readonly<Record<BlockerAction['type'], string>> = {
   retry: 'retry the update',
   resume: 'resume it',
   release: 'release the node',
-  select: 'select it, or start a conductor',
+  select: 'select it to start its update',
   deselect: 'remove the label',
   'give-up': 'set it aside as gone',
   accept: 'set it aside as accepted',

@@ -10,14 +10,14 @@ export const reasons = {
   paused: blocked('PAUSED', 'the pool is paused', advice({ type: 'resume' })),
   manual: blocked('MANUAL', 'waiting to be selected', advice({ type: 'select' })),
   nothingToSelect: blocked('NOTHING_TO_SELECT', 'no node can be selected now'),
-  noLimit: blocked('NO_FREE_SLOT', 'the limit is 0', { help: 'raise maxUnavailable' }),
+  noLimit: blocked('NO_FREE_SLOT', 'maxUnavailable is 0', { help: 'raise maxUnavailable' }),
   machineController: blocked(
     'MACHINE_CONTROLLER',
     'the machine controller is draining it',
     advice({ type: 'check-drain', intro: 'if that stalls,' }),
   ),
   drained: blocked('READY', 'drained, and the update starts next'),
-  notReady: blocked('NODE_NOT_READY', 'updated but not Ready, so it keeps its slot'),
+  notReady: blocked('NODE_NOT_READY', 'updated but not Ready, so it counts as unavailable'),
   starting: blocked('NODE_NOT_READY', 'updated, and not Ready yet', { shownAs: 'STARTING' }),
   move: blocked('MOVE', 'updated, and about to return to service'),
 };
@@ -31,5 +31,5 @@ export function refusedWrites(unwritable: Readonly<Record<string, string>> | und
 /** @param place where the record is stored, such as "the annotation x of the Lease y" */
 export const recordUnreadable = (place: string) =>
   blocked('RECORD_UNREADABLE', `${place} is damaged or was written by a newer version`, {
-    help: 'upgrade, or remove it; the pool then forgets its canaries, and which nodes are worse or lost',
+    help: 'upgrade, or remove it; the pool then forgets its canaries, and which nodes are degraded or lost',
   });

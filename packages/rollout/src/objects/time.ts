@@ -21,6 +21,12 @@ export function timeOf(text: string | undefined): number | undefined {
   return Number.isNaN(time) ? undefined : time;
 }
 
+/** A time as messages show it: in UTC, without milliseconds. A malformed time is shown as it is. */
+export function shownTime(time: string | number): string {
+  const date = new Date(time);
+  return Number.isNaN(date.getTime()) ? String(time) : date.toISOString().replace(/\.\d+/, '');
+}
+
 const lastTime = 8.64e15;
 
 /** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */

@@ -20,9 +20,9 @@ import {
 
 export type { DriverName, Key } from './key-row.js';
 
-const managerReleases = 'machine-controller-manager releases the nodes that the conductor selects';
-const personChooses = { 'by-hand': 'a person chooses the nodes and their time' };
-const noMachines = { manual: 'the conductor does not see machines', nodes: 'these nodes have no machines' };
+const managerReleases = 'machine-controller-manager releases the nodes that kubectl inplace roll selects';
+const personChooses = { 'by-hand': 'you choose the nodes and when they are updated' };
+const noMachines = { manual: 'kubectl inplace roll does not see machines', nodes: 'these nodes have no machines' };
 
 const inMilliseconds = (key: string): Key => ({
   value: count(),
@@ -113,7 +113,7 @@ export const scheduleKeys = {
   },
   workloadNamespaces: {
     value: listOf(100, 'namespaces', matching('^([a-z0-9-]{1,63}\\*?|\\*)$', 'a namespace such as shop, or a prefix such as prod-*')),
-    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and disruption budgets, hold regardless.',
+    help: 'The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply regardless.',
     otherwise: 'all namespaces',
     agentLevel: 2,
   },
@@ -143,7 +143,7 @@ export const policyKeys = {
     value: share,
     help: "Maximum number of the pool's nodes that are unavailable at once.",
     otherwise: 'what each MachineDeployment allows, or 1 under `roll` and without Gardener',
-    ignoredBy: { 'by-hand': 'the limit of a manual pool is manualMaximumParallel' },
+    ignoredBy: { 'by-hand': 'a manual pool uses manualMaximumParallel instead' },
   },
   maxUnavailablePer: {
     value: byLabel(5, 'numbers of nodes, such as { example.com/rack: 1 }', count(1)),
@@ -170,14 +170,14 @@ export const policyKeys = {
     default: 'shipped',
     otherwise: 'in an InPlacePool `gep`, elsewhere `shipped`',
     isResolved: true,
-    ignoredBy: { manual: 'the conductor writes no ready marks or results' },
+    ignoredBy: { manual: 'kubectl inplace roll writes neither ready-for-update nor the result of an update' },
   },
   owner: {
     value: matching('[\\s\\S]', 'a non-empty string'),
     help: 'Name that is recorded with each cordon. Not allowed in an InPlacePool.',
     default: 'gardener-inplace',
     isResolved: true,
-    ignoredBy: { manual: 'the conductor cordons under the name of its Lease' },
+    ignoredBy: { manual: 'kubectl inplace roll cordons under the name of its Lease' },
   },
   skipForeignCordons: {
     value: flag,
@@ -186,7 +186,7 @@ export const policyKeys = {
     isResolved: true,
     ignoredBy: {
       ...personChooses,
-      manual: 'the conductor always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
+      manual: 'kubectl inplace roll always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
     },
   },
   drainDespiteImpossibleBudgets: {

@@ -1,6 +1,6 @@
 import { nearestName, requireTime } from '@gardener-inplace/api';
 import { own } from '@gardener-inplace/api/helpers';
-import { day, minute, timestamp } from '../objects/time.js';
+import { day, minute, shownTime, timestamp } from '../objects/time.js';
 
 /** Turns a local time into the moment at which the wall clock shows it. */
 export type TimeZone = (local: number) => number;
@@ -99,21 +99,21 @@ export function timeZoneNamed(name: string): TimeZone {
   };
 }
 
-/** RFC 3339 with an offset. */
+/** RFC 3339 with an offset, without milliseconds. */
 export const timestampAt = (time: number, offset: number): string =>
   offset === 0
-    ? timestamp(time)
-    : timestamp(time + offset).replace('Z', (offset < 0 ? '-' : '+') + timestamp(Math.abs(offset)).slice(11, 16));
+    ? shownTime(time)
+    : shownTime(time + offset).replace('Z', (offset < 0 ? '-' : '+') + timestamp(Math.abs(offset)).slice(11, 16));
 
 /**
  * A time for people to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is in UTC if there is no zone, or if
- * `checkPolicy` would refuse the zone.
+ * `checkPolicy` would refuse the zone. Milliseconds are left out.
  *
  * @throws TypeError if `time` is not a time
  * @example timeText('2026-07-01T21:00:00Z', 'Europe/London') // '2026-07-01T22:00:00+01:00 (Europe/London)'
  */
 export function timeText(time: string | Date, timeZone = 'UTC'): string {
   const at = requireTime(time, 'timeText: time');
-  if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone)) return timestamp(at);
+  if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone)) return shownTime(at);
   return `${timestampAt(at, offsetsIn(timeZone)(at))} (${timeZone})`;
 }

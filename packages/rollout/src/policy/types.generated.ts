@@ -68,7 +68,7 @@ export interface RolloutSchedule {
   readonly mayChange?: readonly string[];
   /**
    * The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks
-   * of the node itself, and disruption budgets, hold regardless. Default: all namespaces. Limit: 100 entries.
+   * of the node itself, and PodDisruptionBudgets, apply regardless. Default: all namespaces. Limit: 100 entries.
    */
   readonly workloadNamespaces?: readonly string[];
   /**

@@ -234,7 +234,7 @@ function writeAt(place: Place, name: string, decision: aside.SetAside | undefine
   const track = progress?.tracked?.find((each) => each.name === name);
   const isAtWork = found !== undefined && isReady(found.node) && ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
   if (decision !== undefined && isAtWork && track?.state === 'updating' && track.hasFailed !== true)
-    return refused('UPDATE_RUNNING', name, 'its update would go on without a slot');
+    return refused('UPDATE_RUNNING', name, 'its update is still running, and would no longer count against maxUnavailable');
   const updatedAt = decision?.as === 'accepted' ? found?.updatedAt : undefined;
   return writeWith(place, entries, name, decision && { as: decision.as, reason, at, uid, updatedAt });
 }

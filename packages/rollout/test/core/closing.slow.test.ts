@@ -75,8 +75,8 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
         .report()
         .nodes.map(({ blocker }) => blocker),
     ).toMatchObject([
-      { code: 'HELD_BY_POD', help: expect.stringContaining('is closed to new pods'), until: '2026-11-30T13:00:00Z' },
-      { code: 'HELD_BY_POD', cause: 'it is the turn of node-01, where marked pods may finish first' },
+      { code: 'HELD_BY_POD', help: expect.stringContaining('is tainted NoSchedule'), until: '2026-11-30T13:00:00Z' },
+      { code: 'HELD_BY_POD', cause: 'it is the turn of node-01, where do-not-disturb pods may finish first' },
     ]);
   });
 
@@ -170,7 +170,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
     pool.change(first, { spec: { taints: [dedicated, taint(owners[driver])] } }).change(second, { spec: { taints: [taint('alice')] } });
     expect([pool.stateAfter(0), pool.node(first).spec?.taints?.[0]]).toEqual(['closed 2', dedicated]);
     expect(pool.report().warnings).toContainEqual(
-      expect.objectContaining({ code: 'NODE_CLOSED', detail: 'closed to new pods by alice: node-02' }),
+      expect.objectContaining({ code: 'NODE_CLOSED', detail: 'tainted NoSchedule by alice: node-02' }),
     );
   });
 });

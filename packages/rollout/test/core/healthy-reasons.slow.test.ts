@@ -81,10 +81,10 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
   it.each<PoolPolicy>([{}, { canary: 1 }])('gives a node five minutes to start before it is called worse, under %j', (policy) => {
     const pool = justBack(kinds[kind](policy, 2));
     expect([shownFor(pool)[0], pool.report().nodes[0]?.waitsFor]).toEqual(['STARTING', 'NODE_WORSE']);
-    expect(pool.said()).not.toMatch(/worse than|failed/);
+    expect(pool.said()).not.toMatch(/degraded|failed/);
     pool.after(6);
     expect(shownFor(pool)[0]).toBe('NODE_WORSE');
-    expect(pool.said()).toContain('is worse than before its update');
+    expect(pool.said()).toContain('is degraded after its update');
   });
 });
 

@@ -20,7 +20,7 @@ describe.each(Object.keys(kinds) as readonly Kind[])('one node per rack, in %s',
     const pool = racked(kind);
     pool.after(0);
     expect(pool.started).toEqual([first, third]);
-    expect(pool.said()).toContain(`${second} LIMIT_PER_LABEL: the limit of 1 for rack=a is used up by ${first}`);
+    expect(pool.said()).toContain(`${second} LIMIT_PER_LABEL: maxUnavailablePer (1) for rack=a is used up by ${first}`);
     expect([pool.update(third), pool.started.at(-1), pool.update(first)]).toEqual([3, fourth, 4]);
     for (const name of [second, fourth]) pool.update(name);
     expect(pool.report().isComplete).toBe(true);

@@ -65,7 +65,7 @@ describe.each(planners)('under %s', (_, Planner) => {
 
   describe('a node that fits no window', () => {
     const warning =
-      'no window is long enough for node-03 (pod apps/slow90-node-03 has a grace period of 1h30m), so it starts when one opens, and may still be away when it closes';
+      'no window is long enough for node-03 (pod apps/slow90-node-03 has a grace period of 1h30m), so it starts when one opens, and may still be unavailable when it closes';
 
     it('goes first when one opens, with a warning, and its time does not stop the rollout', () => {
       const rollout = rolling(open('13:00', '14:00'), [slow(third, 90)]);

@@ -68,7 +68,7 @@ describe('keys without effect', () => {
     expect(explainNodePool(pool!, { now: '2026-12-01T00:00:00Z', policy: { owner: 'me' } }).warnings).toEqual([
       {
         code: 'KEY_IGNORED',
-        detail: 'owner has no effect: the conductor cordons under the name of its Lease',
+        detail: 'owner has no effect: kubectl inplace roll cordons under the name of its Lease',
         help: 'remove it from the policy',
       },
     ]);

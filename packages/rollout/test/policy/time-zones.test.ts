@@ -61,6 +61,8 @@ it.each([
   ['2026-12-01T21:00:00Z', 'Europe/London', '2026-12-01T21:00:00Z (Europe/London)'],
   ['2026-12-01T01:00:00Z', 'America/St_Johns', '2026-11-30T21:30:00-03:30 (America/St_Johns)'],
   ['2026-12-01T12:00:00Z', 'Etc/GMT+2', '2026-12-01T10:00:00-02:00 (Etc/GMT+2)'],
+  ['2026-07-01T21:00:00.789Z', undefined, '2026-07-01T21:00:00Z'],
+  ['2026-07-01T21:00:00.789Z', 'Europe/London', '2026-07-01T22:00:00+01:00 (Europe/London)'],
   ['2026-07-01T21:00:00Z', 'BST', '2026-07-01T21:00:00Z'],
 ])('%s in %s is printed as %s', (time, zone, text) => {
   expect(timeText(time, zone)).toBe(text);

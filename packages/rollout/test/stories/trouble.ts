@@ -91,7 +91,7 @@ export const trouble: readonly Story[] = [
       [inTurn(befalls, changes(third, notReady), setAside(first, 'repair')), `${state === 'is down' ? '' : '1 '}→ waiting: 2 NO_FREE_SLOT`],
       [changes(third, isReady), '2 3 → done without 1'],
     ],
-    says: 'the limit of 1 is used up by node-03 (not ready)',
+    says: 'maxUnavailable (1) is used up by node-03 (not ready)',
   })),
   {
     title: 'a node that has lost its GPUs keeps its slot until they are back',

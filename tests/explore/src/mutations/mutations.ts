@@ -90,7 +90,7 @@ export const mutations: readonly Mutation[] = [
     'label a node as selected before it is ready',
     '2 order: a machine controller',
     'node-state/node/transitions.ts',
-    ["'Draining', ['claim', 'cordon'], 'the pool", "'Draining', ['add selected', 'claim', 'cordon'], 'the pool"],
+    ["'Draining', ['claim', 'cordon'], 'maxUnavailable", "'Draining', ['add selected', 'claim', 'cordon'], 'maxUnavailable"],
     {},
   ),
   mutation(

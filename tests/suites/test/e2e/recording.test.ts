@@ -35,7 +35,7 @@ describe('without knowing who wrote, the verdicts find', () => {
   const released = names.map((name, index) => node(100 + index, name, {}));
 
   it.each([
-    ['Budget', names.map((name, index) => node(index, name, claim))],
+    ['Availability', names.map((name, index) => node(index, name, claim))],
     ['Order', [node(1, 'n0', claim, { unschedulable: true }), node(2, 'n0', claim)]],
   ])('a violation of %s that was over by the end', async (invariant, history) => {
     const changes = [...history, ...released];

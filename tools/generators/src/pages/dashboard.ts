@@ -105,13 +105,15 @@ const nodeColumns = ['node', 'state', 'reason', 'pool', 'namespace'];
 const explainNode = 'Run kubectl inplace explain NODE.';
 
 const panels = [
-  stat('Controller', 'Whether every controller and conductor of the last day is running.', queries.allRunning, {
+  stat('Controller', 'Whether every controller and roll Deployment of the last day is running.', queries.allRunning, {
     mappings: [whetherRunning],
     w: 4,
   }),
-  stat('Pools that need a person', 'Run kubectl inplace status.', queries.needingPerson, { color: colors.bad }),
+  stat('Pools that need manual action', 'Run kubectl inplace status.', queries.needingPerson, { color: colors.bad }),
   stat('Failed nodes', explainNode, queries.nodesIn('failed'), { color: colors.bad }),
-  stat('Nodes being updated', 'From their selection until they are back and well.', queries.nodesIn('updating'), { color: colors.busy }),
+  stat('Nodes being updated', 'From their selection until they are healthy and back in service.', queries.nodesIn('updating'), {
+    color: colors.busy,
+  }),
   stat('Nodes waiting', 'They need an update, and have not started.', queries.nodesIn('waiting'), { color: colors.waiting }),
   table(
     'Progress of each pool',
@@ -120,9 +122,9 @@ const panels = [
     ['pool', 'updated', 'state', 'reason', 'namespace'],
     poolColors,
   ),
-  table('What needs a person', `${explainNode} A row without a node is about its pool.`, queries.problems, nodeColumns, nodeColors),
+  table('What needs manual action', `${explainNode} A row without a node is about its pool.`, queries.problems, nodeColumns, nodeColors),
   table('Unavailable nodes', 'They are being updated, are cordoned or are not ready.', queries.unavailable, nodeColumns, nodeColors),
-  graph('Nodes by phase', 'Without those that are up to date.', overTime(queries.phases, '{{phase}}'), 'short', colors.busy, {
+  graph('Nodes by phase', 'Nodes that are up to date are left out.', overTime(queries.phases, '{{phase}}'), 'short', colors.busy, {
     '/^(Candidate|Selected)$/': colors.waiting,
     '/^Failed$/': colors.bad,
   }),
@@ -134,7 +136,7 @@ const panels = [
     mappingOf(Object.entries(poolColors).map(([state, color], at) => [at + 1, state, color])),
   ),
   timeline(
-    'Controllers and conductors',
+    'Controllers and roll Deployments',
     'A change of leader can leave a short gap.',
     queries.running,
     '{{namespace}} {{job}}',
@@ -155,7 +157,7 @@ const panels = [
       '/.* (401|403|5\\d\\d|<error>)$/': colors.bad,
     },
   ),
-  graph('Memory', 'Of the largest pod of each program.', overTime(queries.memory, '{{job}}'), 'bytes', colors.plain),
+  graph('Memory', 'The memory of the largest pod of each program.', overTime(queries.memory, '{{job}}'), 'bytes', colors.plain),
 ];
 
 const variable = (name: string) => ({

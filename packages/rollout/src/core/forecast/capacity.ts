@@ -129,11 +129,11 @@ export class Capacity {
     const tally = this.tallies.get(group)!;
     const own = group.limit && useOf([tally], group.limit.maxUnavailable);
     const users = [...tally.selected, ...tally.down].map(({ node }) => nameOf(node));
-    if (own?.free === 0) return group.limit?.usedUp(own.maxUnavailable + own.surge, users.sort());
+    if (own?.free === 0) return group.limit?.usedUp(own, users.sort());
     if (this.free > 0) return undefined;
     const holders = this.all.flatMap(({ selected }) => [...selected]);
     return limitUsedUp(
-      this.maxUnavailable + useOf(this.all, this.maxUnavailable).surge,
+      useOf(this.all, this.maxUnavailable),
       holders.map(({ node, state }) => ({ name: nameOf(node), needsRetry: state === 'failed' })).sort(byName),
       [...this.all.flatMap(({ down }) => [...down].map(withOutage)), ...this.lost.map((name) => `${name} (lost)`)].sort(),
     );

@@ -8,7 +8,7 @@ import type { Blocker } from '../../objects/blocker.js';
 import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
 import { startInput } from '../gates/candidates.js';
-import { minReadyWait } from '../gates/limit.js';
+import { type Limit, minReadyWait } from '../gates/limit.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
@@ -25,7 +25,7 @@ export interface ForecastGroup {
   /** New nodes that are on their way. They need no update, and arrive after the time for one node. */
   readonly joining: number;
   /** Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes use it up. */
-  readonly limit?: { readonly maxUnavailable: number; readonly usedUp: (limit: number, away: readonly string[]) => Blocker } | undefined;
+  readonly limit?: { readonly maxUnavailable: number; readonly usedUp: (limit: Limit, away: readonly string[]) => Blocker } | undefined;
 }
 
 /** A node at the start of a forecast. */

@@ -8,7 +8,7 @@ import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { lastUpdateTimes, refusalOf, updateTimes } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, listed, memoized } from '../../objects/helpers.js';
-import { isoTime, minute } from '../../objects/time.js';
+import { isoTime, minute, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
 import { setbackBlocker, unplacedClause } from './setbacks.js';
@@ -57,7 +57,7 @@ function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { na
   if (short === undefined) return undefined;
   const { running, endedAfter } = updatesAround();
   if (running.length > 0) {
-    const cause = `its disruption budget ${short.budget} has no room while these nodes are updated: ${listed(running, 5)}`;
+    const cause = `its disruption budget ${short.budget} allows no further disruption while these nodes are updated: ${listed(running, 5)}`;
     const lasting = disruptions.on(name).find(outlastsUpdates)?.blocker;
     return blocked(
       'BUDGET_IN_USE',
@@ -72,7 +72,7 @@ function usedByUpdates({ disruptions, updatesAround, now }: RolloutContext, { na
     if (update === undefined || Date.parse(now) >= update.ended + recoveryMilliseconds) continue;
     const until = isoTime(update.ended + recoveryMilliseconds);
     const cause = `pod ${blocker.pod}: its disruption budget ${blocker.budgets[0]} has not recovered from the update of ${update.name}`;
-    return blocked('BUDGET_IN_USE', cause, { help: `the node waits at most until ${until}`, until });
+    return blocked('BUDGET_IN_USE', cause, { help: `the node waits at most until ${shownTime(until)}`, until });
   }
   return undefined;
 }
@@ -110,7 +110,7 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
 /** Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier drain of the node may well be repeated. */
 export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { name, node, settings }: RolloutNode): Blocker | undefined {
   if (settings.isDrainForced === true) return undefined;
-  const last = 'the drain is tried when no other node can go';
+  const last = 'the drain is tried when no other node can be updated';
   for (const eviction of disruptions.on(name)) {
     const isTried = eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
     const found = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
@@ -118,7 +118,7 @@ export function goesLast({ disruptions, policy, setbacks }: RolloutContext, { na
   }
   const { count = 0, reason } = refusalOf(node) ?? {};
   const isLikely = count > 1 || (count === 1 && setbacks().some((each) => each.name === name));
-  return isLikely ? blocked('BUDGET_IN_USE', `given back before (${reason})`, { help: last }) : undefined;
+  return isLikely ? blocked('BUDGET_IN_USE', `an earlier drain was canceled (${reason})`, { help: last }) : undefined;
 }
 
 /** Such nodes go last and alone: two drains may each need the other's node, and a node that can go soon should not wait for hours. */

@@ -4,7 +4,7 @@ import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { blocked, hasTrait, needsPerson } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { minute, shownTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { ClosedNode, RolloutProgress, Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -132,7 +132,7 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
   const skipped = withJobs.flatMap(({ node }): [string, BlockerOfPolicy][] => {
     const [name, turn] = [nameOf(node), waits.get(nameOf(node))];
     if (turn !== undefined) return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
-    const help = 'when its turn comes, the node is closed to new pods so that its jobs can finish';
+    const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
     const isOver = turns.has(name) ? time >= endOf(turns.get(name)!) : isNext(name);
     return isOver ? [] : [[name, blocked('HELD_BY_POD', markCause(context, node), { help })]];
   });
@@ -148,13 +148,19 @@ export function closeForJobs(context: StartContext, turns: Turns, { candidates, 
 function jobBlocker(context: StartContext, node: Node, turn: ClosedNode, until: string): BlockerOfPolicy {
   const cause = markCause(context, node);
   if (!isDueToClose(turn, context.time))
-    return blocked('HELD_BY_POD', cause, { help: `the node takes pods until ${turn.since}, and is then closed again`, until });
-  const state = closedBy(node) === undefined ? 'has its turn' : 'is closed to new pods';
-  return blocked('HELD_BY_POD', cause, { help: `the node ${state}, and waits for its marked pods until ${until} at most`, until });
+    return blocked('HELD_BY_POD', cause, {
+      help: `the node takes pods until ${shownTime(turn.since)}, and is then tainted NoSchedule again`,
+      until,
+    });
+  const state = closedBy(node) === undefined ? 'is next' : 'is tainted NoSchedule';
+  return blocked('HELD_BY_POD', cause, {
+    help: `the node ${state}, and waits for its do-not-disturb pods until ${shownTime(until)} at most`,
+    until,
+  });
 }
 
 const turnBlocker = (names: readonly string[]): BlockerOfPolicy =>
-  blocked('HELD_BY_POD', `it is the turn of ${listed(names, 3)}, where marked pods may finish first`, { help: 'no action needed' });
+  blocked('HELD_BY_POD', `it is the turn of ${listed(names, 3)}, where do-not-disturb pods may finish first`, { help: 'no action needed' });
 
 /** The nodes that are to have the taint. */
 export const closedNames = (progress: RolloutProgress | undefined, now: string): readonly string[] =>

@@ -9,7 +9,7 @@ import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
-import { timestamp } from '../../objects/time.js';
+import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { isByPerson, type RolloutNode, type Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
@@ -121,11 +121,14 @@ export function podMarkGate(context: StartContext, node: Node, podHoldSince: str
   if (markedPod(context, node) === undefined) return undefined;
   const cause = markCause(context, node);
   if (podHoldSince === undefined)
-    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the mark to change that' });
+    return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, { help: 'remove the annotation to change that' });
   const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
   if (context.time >= end) return undefined;
   const until = timestamp(end);
-  return blocked('HELD_BY_POD', cause, { help: `the node waits for it to finish or lose the mark, until ${until} at most`, until });
+  return blocked('HELD_BY_POD', cause, {
+    help: `the node waits for the pod to finish or lose the annotation, until ${shownTime(until)} at most`,
+    until,
+  });
 }
 
 export const poolBlocker: PoolGate = (rollout, candidates) => firstOf([...poolGates, ...slotGates], rollout, candidates);

@@ -1,7 +1,7 @@
 // The gates that read what was found on updated nodes. They differ in how much has to be wrong. table.ts says where each one holds.
 import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { minute, shownTime, timestamp } from '../../objects/time.js';
 import { isFailing } from '../observe/failed-workloads.js';
 import { illnessBlocker } from '../observe/illness.js';
 import type { Observation } from '../observation.js';
@@ -62,5 +62,8 @@ export function podUnplaced({ context, progress: { unplacedSince }, unplaced }: 
   const end = Date.parse(unplacedSince) + schedulingWait;
   if (context.time >= end) return undefined;
   const until = timestamp(end);
-  return blocked('PODS_NOT_READY', `pod ${podName(unplaced)} has no node yet`, { help: `the rollout waits until ${until} at most`, until });
+  return blocked('PODS_NOT_READY', `pod ${podName(unplaced)} has no node yet`, {
+    help: `the rollout waits until ${shownTime(until)} at most`,
+    until,
+  });
 }

@@ -6,7 +6,7 @@ import { lastUpdateTimes } from '../../node/history.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
 import { countOf, findCondition, lazy, listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
-import { timestamp } from '../../objects/time.js';
+import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import { isJustBack } from '../observe/kept-slots.js';
@@ -74,12 +74,12 @@ export function noFreeSlot(rollout: RolloutContext, candidates: readonly Rollout
   if (candidates.some((each) => isCounted(rollout, each))) return undefined;
   const holders = rollout.nodes.filter((each) => hasSlot(rollout, each) && !isExempt(rollout, each));
   return limitUsedUp(
-    limit.maxUnavailable + limit.surge,
+    limit,
     holders.map((each) => ({
       name: each.name,
       isDown: isDownOutsideUpdate(each, rollout.now),
       needsRetry: each.phase === 'Failed',
-      detail: each.phase === 'Idle' ? 'its slot is freed next' : undefined,
+      detail: each.phase === 'Idle' ? 'about to count as available' : undefined,
     })),
     unavailable(),
   );
@@ -100,11 +100,16 @@ interface SlotHolder {
   readonly detail?: string | undefined;
 }
 
+export type Limit = Pick<Budget, 'maxUnavailable' | 'surge'>;
+
+export const limitText = ({ maxUnavailable, surge }: Limit): string =>
+  `maxUnavailable (${maxUnavailable}${surge > 0 ? `, plus a surge of ${surge}` : ''})`;
+
 /** Names the nodes that hold the slots, and those that are down. */
-export function limitUsedUp(limit: number, holders: readonly SlotHolder[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
-  if (holders.length + down.length === 0 && limit === 0) return reasons.noLimit;
+export function limitUsedUp(limit: Limit, holders: readonly SlotHolder[], down: readonly string[]): Blocker<'NO_FREE_SLOT'> {
+  if (holders.length + down.length === 0 && limit.maxUnavailable + limit.surge === 0) return reasons.noLimit;
   const updating = holders.map(({ name, needsRetry, detail }) => `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`);
-  const cause = `the limit of ${limit} is used up by ${listed([...updating, ...down])}`;
+  const cause = `${limitText(limit)} is used up by ${listed([...updating, ...down])}`;
   const failed = holders.filter(({ needsRetry }) => needsRetry);
   if (failed.length > 0) return blocked('NO_FREE_SLOT', cause, retryAdvice(failed.length === 1 ? failed[0]!.name : undefined));
   const help = 'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable';
@@ -159,7 +164,9 @@ export function minReadyWait({ policy, now }: Timed, each: RolloutNode): Blocker
   const end = Math.min(Math.max(times.ended, readySince) + seconds * 1000, Date.UTC(9999, 0));
   if (end <= Date.parse(now)) return undefined;
   const until = timestamp(end);
-  return blocked('MIN_READY', `${each.name} is updated, but counts as away until ${until} because of minReadySeconds`, { until });
+  return blocked('MIN_READY', `${each.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`, {
+    until,
+  });
 }
 
 /** Those of the whole pool. The first ends first. */

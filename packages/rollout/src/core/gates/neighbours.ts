@@ -27,7 +27,7 @@ export function labelLimitBlocker({ maxUnavailablePer = {} }: PoolPolicy, node: 
     if (peers.length < limit) continue;
     const names = listed(peers.map(([name, other]) => (other === undefined ? `${name} (lost, so its labels are unknown)` : name)).sort());
     const group = value === undefined ? `nodes without the label ${label}` : `${label}=${value}`;
-    return blocked('LIMIT_PER_LABEL', `the limit of ${limit} for ${group} is used up by ${names}`, {
+    return blocked('LIMIT_PER_LABEL', `maxUnavailablePer (${limit}) for ${group} is used up by ${names}`, {
       help: 'it starts once such a node is back or set aside',
     });
   }

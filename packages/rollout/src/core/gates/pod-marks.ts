@@ -21,7 +21,7 @@ export const markedPod = (context: StartContext, node: Node): Pod | undefined =>
 export function markCause(context: StartContext, node: Node): string {
   const pod = markedPod(context, node)!;
   const { key, value } = doNotDisturbMark(pod)!;
-  return `pod ${podName(pod)} is marked ${key}=${value}`;
+  return `pod ${podName(pod)} has the annotation ${key}=${value}`;
 }
 
 /** The pods of Jobs and other batch systems are never restarted once they have succeeded. */

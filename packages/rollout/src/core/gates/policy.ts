@@ -1,7 +1,7 @@
 // The gates of the rollout policy. table.ts says where each one holds.
 import { because, blocked, type Blocker, hasTrait, retryAdvice } from '../../objects/blocker.js';
 import { listed, nameOf } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { minute, shownTime, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
@@ -85,7 +85,9 @@ export function podsNotReady({ context, progress: { unseenSince }, recovery }: O
     return blocked(code, recovery.cause, { help: 'the rollout goes on once the workload has recovered' });
   const until = timestamp(Date.parse(unseenSince) + unseenWait);
   const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
-  return context.time < Date.parse(until) ? blocked(code, cause, { help: `the rollout waits until ${until} at most`, until }) : undefined;
+  return context.time < Date.parse(until)
+    ? blocked(code, cause, { help: `the rollout waits until ${shownTime(until)} at most`, until })
+    : undefined;
 }
 
 export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): BlockerOfPolicy | undefined {

@@ -10,7 +10,7 @@ import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
-import { isoTime, timeOf } from '../../objects/time.js';
+import { isoTime, shownTime, timeOf } from '../../objects/time.js';
 import { isByPerson, type RolloutNode, type Setback } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
@@ -138,7 +138,9 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   if (found === undefined) return undefined;
   const { name, at, reason, obstacle } = found;
   const cause =
-    name === each.name ? `${reason}; given back at ${at}` : `it would meet the obstacle for which ${name} was given back (${reason})`;
+    name === each.name
+      ? `${reason}; the drain was canceled at ${shownTime(at)}`
+      : `its drain would be canceled for the same reason as that of ${name} (${reason})`;
   const atOnce = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
   if (obstacle?.room !== undefined) return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
   if (!rests(found)) return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
@@ -146,5 +148,5 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   const eviction = rollout.disruptions.on(each.name).find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
   const remedy = eviction && (rollout.disruptions.binding(eviction) ?? eviction.blocker)?.help;
   const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;
-  return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${until}`, { help, until });
+  return blocked('DRAIN_IMPOSSIBLE', `${cause}; the next try is when that has changed, or after ${shownTime(until)}`, { help, until });
 }

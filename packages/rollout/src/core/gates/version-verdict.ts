@@ -2,7 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
-import { minute, timeOf, timestamp } from '../../objects/time.js';
+import { minute, shownTime, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
 import { exposedIn } from '../observe/exposed.js';
@@ -38,9 +38,9 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   const failing = seen.findings.filter((each) => isPodOf(workload, each.pod) && isFailing(each));
   const node = failing[0]?.node.name ?? nodes[0];
   const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
-  const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${seenAt} (${workload.seen}), and ${since}`;
+  const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
-  const intro = [...nextSteps(seen, workload, pods), ...comingLapse(workload), 'to accept the version all the same,'].join('; ');
+  const intro = [...nextSteps(seen, workload, pods), ...comingLapse(workload), 'to accept the version anyway,'].join('; ');
   const isCanary = seen.progress.canaries.includes(node ?? '');
   const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
@@ -48,7 +48,9 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
 }
 
 const comingLapse = (workload: FailedWorkload): readonly string[] =>
-  workload.goneSince === undefined ? [] : [`if it stays without a pod, it stops no later version from ${timestamp(lapsesAt(workload))}`];
+  workload.goneSince === undefined
+    ? []
+    : [`if the workload still has no pod, it stops blocking later versions at ${shownTime(lapsesAt(workload))}`];
 
 /** Names all of the nodes or none, because acting on a part of them is not enough. */
 function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nodes`): string {
@@ -86,7 +88,7 @@ export function calmingWorkload({ failedWorkloads, context }: Observation): Bloc
   if (workload === undefined) return undefined;
   const until = timestamp(endOf(workload));
   const cause = `on updated node ${workload.nodes[0]}, ${titleOf(workload)} has only just stopped failing`;
-  return asOfPolicy(blocked('PODS_NOT_STARTING', cause, { help: `the rollout goes on at ${until} if that lasts`, until }));
+  return asOfPolicy(blocked('PODS_NOT_STARTING', cause, { help: `the rollout goes on at ${shownTime(until)} if that lasts`, until }));
 }
 
 /**
@@ -130,7 +132,9 @@ export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): read
       const { seen, seenAt, goneSince, nodes } = workload;
       const warning = {
         code: 'WORKLOAD_GONE',
-        detail: `${titleOf(workload)} failed on an earlier version at ${seenAt} (${seen}), and had no pod for seven days from ${goneSince}`,
+        detail:
+          `${titleOf(workload)} failed on an earlier version at ${shownTime(seenAt)} (${seen}), ` +
+          `and had no pod for seven days from ${shownTime(goneSince!)}`,
         help: 'later versions go on, and begin with a canary; if you deploy it again, check that it runs',
         nodes,
       };

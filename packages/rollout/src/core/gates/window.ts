@@ -131,7 +131,7 @@ export function windowWarnings(context: StartContext, progress: RolloutProgress)
     .sort((a, b) => (nameOf(a.node) < nameOf(b.node) ? -1 : 1));
   if (nodes[0] === undefined) return [];
   const names = nodes.map(({ node }) => nameOf(node));
-  const outcome = `${names.length === 1 ? 'it' : 'each'} starts when one opens, and may still be away when it closes`;
+  const outcome = `${names.length === 1 ? 'it' : 'each'} starts when one opens, and may still be unavailable when it closes`;
   return [
     {
       code: 'FITS_NO_WINDOW',

@@ -3,7 +3,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
-import { timeOf, timestamp } from '../../objects/time.js';
+import { shownTime, timeOf, timestamp } from '../../objects/time.js';
 import { awaitsVersion, type RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -35,7 +35,7 @@ export interface Health {
 /** An outage must not fill the record. */
 const maximumIll = 100;
 
-const takesFix = { stage: 'slow', cause: 'the update that may end its illness has not finished' } as const;
+const takesFix = { stage: 'slow', cause: 'the update that may make it healthy again has not finished' } as const;
 
 /** @param context without kept slots */
 export function observeHealth(context: StartContext, progress: RolloutProgress, tracking: Tracking): Health {
@@ -132,11 +132,14 @@ function findingsOn(
 export function illnessBlocker({ node: { name }, pod, stage, cause, until }: Finding, isCanary = false): BlockerOfPolicy {
   const code = isCanary ? 'CANARY_UNHEALTHY' : pod === undefined ? 'NODE_WORSE' : 'PODS_NOT_STARTING';
   const onNode = `on ${isCanary ? 'canary' : 'updated node'} ${name}, ${cause}`;
-  const ofNode = `${isCanary ? `canary ${name} is unhealthy` : `${name} is ill since its update`}: ${cause}`;
+  const ofNode = `${isCanary ? `canary ${name} is unhealthy` : `${name} has been unhealthy since its update`}: ${cause}`;
   const repair = `repair ${pod === undefined ? 'it' : 'the applications'}, or give the pool a fixed version`;
   const wayOut = advice({ type: 'accept', node: name, intro: `${repair}; to go on with the node as it is,` });
   const end = until === undefined ? undefined : timestamp(until);
-  const wait = { help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${end} at the latest`}`, until: end };
+  const wait = {
+    help: `the rollout waits for that${end === undefined ? '' : `, and decides at ${shownTime(end)} at the latest`}`,
+    until: end,
+  };
   const shownAs = stage === 'starting' ? 'STARTING' : undefined;
   const found: Blocker =
     stage === 'failed' ? blocked(code, pod === undefined ? ofNode : onNode, wayOut) : blocked(code, onNode, { ...wait, shownAs });

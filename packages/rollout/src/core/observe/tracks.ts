@@ -4,7 +4,7 @@ import { hasShownLife, isDead } from '../../node/heartbeats.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
-import { timeOf } from '../../objects/time.js';
+import { shownTime, timeOf } from '../../objects/time.js';
 import type { Roles, RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { Difference, KeptSlot } from '../outcome.js';
@@ -134,7 +134,7 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
     const subjects = worse.flatMap(({ subject }) => subject ?? []);
     const others = worse.length > 3 ? ` and ${worse.length - 3} more` : '';
     const lacks = `${texts.slice(0, 3).join(', ')}${others}`;
-    const [held, keptSlot] = heldBack(context, track, present, `is worse than before its update: ${lacks}`);
+    const [held, keptSlot] = heldBack(context, track, present, `is degraded after its update: ${lacks}`);
     const cause = keptSlot.isStarting === true ? `is back from its update, and still starting: ${lacks}` : keptSlot.cause;
     return [held, { ...keptSlot, cause, subjects }];
   }
@@ -192,12 +192,13 @@ function isMissed(context: StartContext, progress: RolloutProgress, roles: Roles
 }
 
 export function keptSlotBlocker(name: string, { code, cause, until, isAbsent, isCheck, isStarting }: KeptSlot): Blocker<KeptSlot['code']> {
-  if (isStarting === true) return blocked(code, `${name} ${cause}`, { shownAs: 'STARTING', help: `it has until ${until} for that`, until });
+  if (isStarting === true)
+    return blocked(code, `${name} ${cause}`, { shownAs: 'STARTING', help: `it has until ${shownTime(until!)} for that`, until });
   if (until !== undefined)
-    return blocked(code, `${name} ${cause}`, { help: `it keeps its slot, and counts as failed from ${until}`, until });
+    return blocked(code, `${name} ${cause}`, { help: `it counts as unavailable, and as failed from ${shownTime(until)}`, until });
   const intro =
     code === 'NODE_WORSE'
       ? `repair it, give the pool another version, ${isCheck ? 'change the check' : 'name the change under mayChange'} in the policy, or`
-      : 'to go on all the same,';
+      : 'to continue anyway,';
   return blocked(code, `${name} ${cause}`, advice({ type: isAbsent === true ? 'give-up' : 'accept', node: name, intro }));
 }

@@ -197,9 +197,9 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const { ready, well } = factsOf(peersOf(pod));
     const before = own(wasReady, witnessKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
-    if (well !== undefined && well !== pod) return `${workload} is well on nodes without the update`;
+    if (well !== undefined && well !== pod) return `${workload} is healthy on nodes without the update`;
     if (before !== undefined) return `${workload} had ${before} ready pods before the update, and has ${ready}`;
-    return belongsToNode(pod) ? `${workload} fails on no node without the update` : undefined;
+    return belongsToNode(pod) ? `${workload} does not fail on any node without the update` : undefined;
   }
 
   /** Whether a pod that does not start shows that nothing starts on its node. One that has never worked does so only on a new version. */

@@ -37,7 +37,7 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
   const restart = restartedBy === undefined ? afterHarm : ` (it started again: ${restartedBy})`;
   const isAboutPods = restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
   return blocked('SOAKING', `the soak of ${listed(canaries, 3)} lasts until ${timeText(until, rules.policy.timeZone)}${restart}`, {
-    help: isAboutPods ? 'if a pod says nothing about the version, name its workload under mayChange' : undefined,
+    help: isAboutPods ? 'if the failure of a pod is unrelated to the version, name its workload under mayChange' : undefined,
     until,
   });
 }
@@ -61,7 +61,7 @@ export function successorAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
   const [{ node = 'an updated node' } = {}] = unanswered(seen.harms);
   return blocked(
     'WAVE_UPDATING',
-    `${node} was unhealthy after its update, so one node goes alone: waiting for ${listed(running.sort(), 3)}`,
+    `${node} was unhealthy after its update, so only one node is updated at first: waiting for ${listed(running.sort(), 3)}`,
   );
 }
 

@@ -55,7 +55,7 @@ export function objections({ trial, canaries }: RolloutProgress, { findings, upd
     node.state === 'done' && ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
   const away = updated.filter((each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady));
   const tried = updated.find(({ name }) => canaries.includes(name)) ?? updated[0];
-  const cause = 'pods have landed, and none has ever started';
+  const cause = 'pods were scheduled there, and none has ever started';
   return [
     ...findings.filter(counts),
     ...(trial?.hasFailed === true && tried !== undefined ? [{ node: tried, stage: 'failed', cause } as const] : []),
@@ -183,8 +183,8 @@ export function trialBlocker(trial: Trial, [awaited]: readonly Finding[]): Block
   const { node, givesBack } = trial;
   const plan =
     givesBack === true
-      ? 'is drained to try its pods on the updated nodes, and is then given back'
-      : 'goes alone, and is updated once its pods run on the updated nodes';
+      ? 'is drained to try its pods on the updated nodes, and is then uncordoned'
+      : 'is drained before the other nodes, and is updated once its pods run on the updated nodes';
   const detail = awaited === undefined ? '' : `: on ${awaited.node.name}, ${awaited.cause}`;
   return blocked('CANARY_TRIAL', `${node} ${plan}${detail}`, { until: endOf(trial) });
 }

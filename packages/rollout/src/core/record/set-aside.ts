@@ -1,6 +1,7 @@
 import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { shownTime } from '../../objects/time.js';
 import type { RolloutProgress } from './progress.js';
 
 /**
@@ -94,7 +95,7 @@ export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): bo
   (setAside?.get(name)?.as ?? 'accepted') !== 'accepted';
 
 export const setAsideText = ({ as, reason, at }: SetAside & { readonly at?: string }): string =>
-  `${setAsideKinds[as]}${at === undefined ? '' : ` since ${at}`}${reason ? ` (${reason})` : ''}`;
+  `${setAsideKinds[as]}${at === undefined ? '' : ` since ${shownTime(at)}`}${reason ? ` (${reason})` : ''}`;
 
 export function setAsideBlocker(setAside: SetAsideNodes | undefined, name: string): Blocker<'SET_ASIDE'> | undefined {
   const entry = setAside?.get(name);

@@ -13,7 +13,10 @@ import type { Drain } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 
 /** Replaces the advice of such a refusal. */
-export const inTurn = { shownAs: 'DRAIN', help: 'the pods of a budget leave in turn; if this lasts, check the others' } as const;
+export const inTurn = {
+  shownAs: 'DRAIN',
+  help: 'the pods of a PodDisruptionBudget leave in turn; if this lasts, check its other pods',
+} as const;
 
 type Facts = Pick<RolloutContext, 'now' | 'unplaced'>;
 

@@ -9,6 +9,7 @@ import { type Blocker, type BlockerCode, withFacts } from '../../objects/blocker
 import { findCondition, groupBy, isReady, isTerminating, lazy, listed, nameOf, podName } from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { inOrder } from '../../objects/read.js';
+import { shownTime } from '../../objects/time.js';
 import { isTrouble } from '../observe/baseline.js';
 import type { ClusterFacts } from '../types.js';
 
@@ -89,9 +90,10 @@ function badConditions(node: Node, stated: string | undefined, isUpdating: boole
     .filter(({ type, status }) => !isSilent || type === 'Ready' || status !== 'Unknown')
     .slice(0, 3)
     .map(({ type, status, reason, message, lastTransitionTime: since }) => {
-      if (type === 'Ready' && mayBeRebooting) return `${nameOf(node)} has been offline since ${quoted(since ?? '')}, as during a reboot`;
+      if (type === 'Ready' && mayBeRebooting)
+        return `${nameOf(node)} has been offline since ${quoted(shownTime(since ?? ''))}, as during a reboot`;
       const why = quoted([reason, message].filter(Boolean).join(': '));
-      const state = since ? `has been ${status} since ${since}` : `is ${status}`;
+      const state = since ? `has been ${status} since ${shownTime(since)}` : `is ${status}`;
       return `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}${why && ` (${why})`}`;
     });
 }
@@ -142,7 +144,7 @@ function cordon(node: Node): readonly string[] {
   const manager = fieldAt(entry, 'manager');
   const who = typeof manager === 'string' ? manager : found.cordonOwner;
   const since = node.spec.taints?.find(({ key }) => key === 'node.kubernetes.io/unschedulable')?.timeAdded;
-  return who || since ? [`${nameOf(node)} was cordoned${who ? ` by ${quoted(who)}` : ''}${since ? ` at ${since}` : ''}`] : [];
+  return who || since ? [`${nameOf(node)} was cordoned${who ? ` by ${quoted(who)}` : ''}${since ? ` at ${shownTime(since)}` : ''}`] : [];
 }
 
 const fieldAt = (value: unknown, ...path: readonly string[]): unknown =>
@@ -160,7 +162,8 @@ function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): reado
     ...(unready.length > 0 ? [listed(unready.map(podState), 3)] : []),
     ...(absent > 0 ? [absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`] : []),
   ];
-  const summary = `budget ${budgetName(budget)} has ${currentHealthy} of ${expectedPods} pods healthy, and lacks ${lacking.join(' and ')}`;
+  const healthy = `${currentHealthy} of ${expectedPods} pods healthy`;
+  const summary = `disruption budget ${budgetName(budget)} has ${healthy}, and lacks ${lacking.join(' and ')}`;
   // The part about preemption seldom helps.
   const reason = unready.map((pod) => schedulingFailure(pod)?.message?.split('. preemption: ')[0]).find(Boolean);
   return reason === undefined ? [summary] : [summary, `the scheduler says: ${reason.slice(0, longestSchedulerQuote)}`];

@@ -92,7 +92,9 @@ function waitingReason(rollout: UpdateContext, each: RolloutNode, stop: Blocker 
       action: skipped.action,
     });
   return (
-    skipped ?? (isByPerson(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ?? blocked('SLOT', 'gets a slot next')
+    skipped ??
+    (isByPerson(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ??
+    blocked('SLOT', 'is about to be selected')
   );
 }
 
@@ -122,13 +124,13 @@ function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
   if (!isFitForRelease(rollout, each))
     return blocked(
       'NODE_NOT_READY',
-      'updated and Ready, but another condition is unhealthy, so it keeps its slot',
+      'updated and Ready, but another condition is unhealthy, so it counts as unavailable',
       advice({ type: 'inspect', node: each.name }),
     );
   const taint = awaitedTaint(rollout, each);
   return taint === undefined
     ? reasons.move
-    : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it keeps its slot`, {
+    : blocked('NODE_TAINTED', `updated, but its new taint ${taint} keeps pods off, so it counts as unavailable`, {
         shownAs,
         until: isoTime(taintWaitEnd(each.marks)),
       });

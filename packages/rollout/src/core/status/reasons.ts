@@ -8,7 +8,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
-import { timeoutOf, timestamp } from '../../objects/time.js';
+import { shownTime, timeoutOf, timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import type { RolloutNode } from '../node.js';
@@ -45,7 +45,8 @@ export function updateReason(
     return isUnreachable(node) ? blocked('FAILED', failure.cause, unreachableAdvice(name)) : failure;
   }
   // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
-  const cause = phase === 'Updating' && attempt ? `${updater} has been updating since ${attempt.started}` : `waiting for ${updater}`;
+  const cause =
+    phase === 'Updating' && attempt ? `${updater} has been updating since ${shownTime(attempt.started)}` : `waiting for ${updater}`;
   const until = deadlineOf(readyMarkSince(found), timeoutMilliseconds, now);
   // Whatever obeys the ready label records its start within moments.
   const isLate = phase === 'Ready' && reason !== 'ReadyForUpdate' && deadlineOf(found.readySince, startupAllowance, now) === undefined;
@@ -78,7 +79,7 @@ export const waitReason = (blocker: Blocker): Blocker =>
 /** What a node waits for while we drain it. What does not move is named before what does. */
 export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
   const drain = drainOf(rollout, each);
-  if (drain === undefined) return blocked('SLOT', 'its slot is recorded next');
+  if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
   const { plan, deadline, loadBalancers } = drain;
   if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
   if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
@@ -88,7 +89,7 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
     });
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
   if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
-    return each.isPaused ? reasons.paused : blocked('START', 'drained; it is claimed for the new target next');
+    return each.isPaused ? reasons.paused : blocked('START', 'drained, and about to get the new target');
   if (plan.isDrained) return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
@@ -104,7 +105,9 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   const force = rollout.policy.onDrainTimeout === 'force' ? '; without progress, the pod is deleted after the timeout' : '';
   const ordinary = allAwaitTheirTurn(rollout, each, drain) ? inTurn : undefined;
   const end =
-    plan.asksUntil === undefined || ordinary !== undefined ? force : `; without progress, the node is given back at ${plan.asksUntil}`;
+    plan.asksUntil === undefined || ordinary !== undefined
+      ? force
+      : `; without progress, the drain is canceled at ${shownTime(plan.asksUntil)}`;
   const refused = plan.force === undefined ? refusal : undefined;
   const blamed = blamedPod(rollout, stuck);
   const blocker = plan.force === undefined ? blamed?.eviction?.blocker : undefined;

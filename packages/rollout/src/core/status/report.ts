@@ -157,7 +157,7 @@ export function startWarnings(
   now: string,
 ): readonly PoolWarning[] {
   const isLasting = (pod: Pod): boolean => (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
-  const detail = `none of the pods that have landed on node ${name} has started since its update`;
+  const detail = `none of the pods that were scheduled to node ${name} has started since its update`;
   const help = 'check their events, and stop the rollout if the update is the cause';
   return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting) ? [{ code: 'NOTHING_STARTS', detail, help }] : [];
 }
@@ -180,7 +180,7 @@ export function setAsideWarnings(setAside: SetAsideNodes, shown: readonly string
 export const closedWarnings = (nodes: readonly { readonly node: Node }[]): readonly PoolWarning[] =>
   [...groupBy(nodes, ({ node }) => closedBy(node))].map(([owner, closed]) => ({
     code: 'NODE_CLOSED',
-    detail: `closed to new pods by ${owner || 'an unknown owner'}: ${listed(closed.map(({ node }) => nameOf(node)).sort())}`,
+    detail: `tainted NoSchedule by ${owner || 'an unknown owner'}: ${listed(closed.map(({ node }) => nameOf(node)).sort())}`,
     help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
   }));
 

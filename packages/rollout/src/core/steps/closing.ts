@@ -25,7 +25,7 @@ export function closingsOf(
     decide(
       'configure',
       `Node/${name}`,
-      'it is closed to new pods, so that its jobs can finish',
+      'it is tainted NoSchedule, so that its jobs can finish',
       writeOf(node, closingPatch(node, policy.owner)),
     ),
   );

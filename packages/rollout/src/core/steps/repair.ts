@@ -28,13 +28,16 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
     return ['machine-controller-manager finished the update', ['remember update', 'drop claim', 'uncordon']];
   }
   if (found.ready && !isReadyMarkCurrent(found)) {
-    return ['the ready mark is left over from an earlier update', [found.results.length > 0 ? 'close gate' : 'start over']];
+    return [
+      'the ready-for-update label or condition is left over from an earlier update',
+      [found.results.length > 0 ? 'close gate' : 'start over'],
+    ];
   }
   if (found.reason === 'ReadyForUpdate' && (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')) {
-    return ['the node has a ready mark but no slot', ['close gate']];
+    return ['the node shows as ready for update, but is not being updated', ['close gate']];
   }
   if ((phase === 'Ready' || phase === 'Updating') && Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))) {
-    return ['the ready mark has no timestamp', ['add ready']];
+    return ['the time at which the node became ready for update is missing', ['add ready']];
   }
   if (!isByPerson(each) && found.selected && mayUnselect(rollout, each)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
@@ -53,7 +56,7 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
     return ['the node was uncordoned during its update', ['cordon']];
   }
   if (found.claim !== undefined && !found.candidate && !isUpdated) {
-    return ['the candidate label was removed while the node holds a slot', ['add candidate']];
+    return ['the candidate label was removed during the update of the node', ['add candidate']];
   }
   if (hasLostExclusion(each.node)) {
     return ['the label that excludes the node from load balancers was changed or removed', ['disown exclusion']];

@@ -35,7 +35,12 @@ export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
     const harm = harmTo(rollout, each);
     const untouched = then.filter((effect) => effect !== 'remember refusal');
     if (harm)
-      return decide('give-up', `Node/${each.name}`, `${harm}; the node is given back untouched`, markNode(rollout, each, untouched));
+      return decide(
+        'give-up',
+        `Node/${each.name}`,
+        `${harm}; the node is uncordoned without an update`,
+        markNode(rollout, each, untouched),
+      );
     const { plan, setback } = drainOf(rollout, each) ?? {};
     if (setback === undefined) return undefined;
     // A person's selection stays, so that the node gets its next turn like any other.
@@ -113,7 +118,7 @@ function watchDeadline(rollout: UpdateContext, each: RolloutNode): Decision | un
 function acceptFailure(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   if (!isByPerson(each) && isOutdatedClaim(each)) return retarget(rollout, each);
   const retry = hasRetryRequest(each.node) && each.marks.claim !== undefined ? retarget(rollout, each) : undefined;
-  if (retry !== undefined) return { ...retry, why: 'a person asked for a retry' };
+  if (retry !== undefined) return { ...retry, why: 'a user asked for a retry' };
   // The ready mark of an overdue node stays, so that a late success still counts.
   return each.isOverdue ? undefined : acknowledge(rollout, each, 'failed');
 }

@@ -110,7 +110,7 @@ function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMillisecon
       `so the drain will not end without more room${unless}`,
     help: refusals.has(spreadRefusal)
       ? 'add a node or relax the spread; a cordoned node counts for it unless it has nodeTaintsPolicy: Honor'
-      : 'unless an autoscaler or preemption makes room, add a node or let the budget allow more disruptions',
+      : 'unless an autoscaler or preemption makes room, add a node or let the PodDisruptionBudget allow more disruptions',
   }));
 }
 

@@ -73,8 +73,9 @@ const isUnselected = (seen: ObservedNode): boolean => isWaiting(seen) || conduct
 const selectsOnly = {
   code: 'SELECTS_ONLY',
   detail:
-    'the conductor only selects nodes: it skips those with a closed disruption budget, and Gardener deletes pods that it cannot evict in time',
-  help: 'to drain first, a conductor needs the rights of its current manifests, and a caller of planConductor passes evictions',
+    'kubectl inplace roll only selects nodes: it skips those whose PodDisruptionBudget allows no disruption, ' +
+    'and Gardener deletes pods that it cannot evict in time',
+  help: 'to drain first, roll needs the RBAC permissions of its current manifests, and a caller of planConductor passes evictions',
 } as const;
 
 /** The plan, with no more about each node than its cause. */

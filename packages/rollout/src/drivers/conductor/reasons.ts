@@ -55,9 +55,7 @@ export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
   if (recorded !== undefined) return recorded;
   const found = reasonByPhase(member, context);
   const isOverdue = !member.isFailed && conducted?.state === 'failed';
-  return isOverdue
-    ? blocked('OVERDUE', `past the conductor's deadline: ${found.cause}`, { help: found.help, action: found.action })
-    : found;
+  return isOverdue ? blocked('OVERDUE', `not back in service in time: ${found.cause}`, { help: found.help, action: found.action }) : found;
 }
 
 function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {

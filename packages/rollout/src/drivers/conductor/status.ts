@@ -125,7 +125,7 @@ function noFreeSlot(nodes: readonly ConductorNode[], limit: number): BlockerOfCo
   const holders = away
     .filter((node) => !isDown(node))
     .map(({ name, state, detail = state, blocker }) => ({ name, detail, needsRetry: state === 'failed' && blocker === undefined }));
-  return limitUsedUp(limit, holders, away.filter(isDown).map(withCause));
+  return limitUsedUp({ maxUnavailable: limit, surge: 0 }, holders, away.filter(isDown).map(withCause));
 }
 
 function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefined {

@@ -1,4 +1,4 @@
-import { coversUnavailable } from '../../core/gates/limit.js';
+import { coversUnavailable, type Limit, limitText } from '../../core/gates/limit.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
@@ -10,7 +10,7 @@ import { type DeploymentView, hasSlot, leftOut, type Member, nodeNameOf, type Po
 /** How much of a MachineDeployment's own limit is in use. */
 export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   /** Its `maxUnavailable` plus its available surge machines. */
-  readonly limit: number;
+  readonly limit: Limit;
   /** Nodes that may start now. */
   readonly free: number;
   /** The members that use it up. */
@@ -40,7 +40,7 @@ export function deploymentLimits(
         const budget = budgetOf(own, policy);
         const { maxUnavailable, surge, free } = budget;
         const away = own.members.filter((member) => !isWorking(own, member) && !aside.includes(member));
-        return [deployment, { limit: maxUnavailable + surge, free, coversUnavailable: coversUnavailable(budget), away }];
+        return [deployment, { limit: { maxUnavailable, surge }, free, coversUnavailable: coversUnavailable(budget), away }];
       }),
   );
 }
@@ -79,9 +79,9 @@ export function deploymentGroups(
   );
 }
 
-export function usedUp({ object }: DeploymentView, limit: number, away: readonly string[]): Blocker {
+export function usedUp({ object }: DeploymentView, limit: Limit, away: readonly string[]): Blocker {
   const users = listed(away) || 'machines that are missing';
-  return blocked('NO_FREE_SLOT', `the limit of ${limit} of MachineDeployment ${nameOf(object)} is used up by ${users}`, {
+  return blocked('NO_FREE_SLOT', `${limitText(limit)} of MachineDeployment ${nameOf(object)} is used up by ${users}`, {
     help: 'wait for them or repair them, or raise its maxUnavailable',
   });
 }

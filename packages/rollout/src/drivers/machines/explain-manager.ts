@@ -88,7 +88,7 @@ function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext
   const away = members.filter((member) => isSelected(member) || !isRunning(member));
   if (away.length === 0) return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
   const named = away.map((member) => `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`);
-  const cause = `machine-controller-manager selects no more nodes while these are away: ${named.slice(0, 5).join(', ')}`;
+  const cause = `machine-controller-manager selects no more nodes while these are unavailable: ${named.slice(0, 5).join(', ')}`;
   const isOrdinary = object.spec.paused !== true && away.every((member) => isOnItsWay(member, context));
   return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
 }

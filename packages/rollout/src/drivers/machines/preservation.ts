@@ -2,6 +2,7 @@ import { marks } from '@gardener-inplace/api';
 import type { Cause } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { Decision } from '../../objects/write.js';
+import { shownTime } from '../../objects/time.js';
 import { deletionOrder } from './deletion-order.js';
 import { isDeleted } from './ownership.js';
 import { autoPreserved, isAutoPreserved, isKept, mayBeAutoPreserved } from './preserved.js';
@@ -68,7 +69,7 @@ export function whyPreserved({ machine, node }: Member): Cause {
   const object = node === undefined ? 'Machine' : 'Node';
   return {
     code: 'PRESERVED',
-    cause: `its machine failed and is preserved${until === undefined ? '' : ` until ${until}`}`,
+    cause: `its machine failed and is preserved${until === undefined ? '' : ` until ${shownTime(until)}`}`,
     help: `repair it, or annotate the ${object} with ${marks.preserve}=false to have it replaced`,
   };
 }

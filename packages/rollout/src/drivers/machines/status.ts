@@ -12,8 +12,10 @@ import { healthOf } from './steps/health.js';
 import { type Member, nodeNameOf } from './view.js';
 import { isPolicyMissing } from './warnings.js';
 
-const incomplete = blocked('NODE_MISSING', 'the pool does not have the machines that it should, each with a node');
-const unproven = blocked('POLICY', "the controller's record shows that the rollout is not over", { help: "pass the controller's policy" });
+const incomplete = blocked('NODE_MISSING', 'the pool has too few or too many machines, or a machine has no node');
+const unproven = blocked('POLICY', "the controller's stored state shows that the rollout is not over", {
+  help: "pass the controller's policy",
+});
 
 /** @param starting the nodes that get their slot with this plan */
 export function judgeMachines(context: StepContext, starting?: readonly string[]) {

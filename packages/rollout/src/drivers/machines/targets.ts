@@ -1,7 +1,7 @@
 import { beginAgain, stageOfSoak } from '../../core/proof/state.js';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
-import { minute, timestamp } from '../../objects/time.js';
+import { minute, shownTime, timestamp } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 import type { Targets } from '../../core/types.js';
 import { isLeaving } from './budget.js';
@@ -31,7 +31,7 @@ export function followTargets({ deployments, record, isAuto }: PoolView, { canar
   const until = behind.length > 0 && unproven === undefined ? timestamp(Date.parse(since) + changeAllowance) : undefined;
   if (behind[0] !== undefined && (until === undefined || Date.parse(now) < Date.parse(until))) {
     const cause = `the pool has a new target, but MachineDeployment ${nameOf((unproven ?? behind[0]).object)} still has its old template`;
-    const help = until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${until} at most`;
+    const help = until === undefined ? 'if this lasts, change it too' : `the rollout waits until ${shownTime(until)} at most`;
     return { targets: stored, progress, changing: { since, blocker: blocked('POOL_CHANGING', cause, { help, until }) } };
   }
   const rolling = deployments.filter((each) => each.isAuto === isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)));

@@ -16,7 +16,7 @@ const steps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
 /** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
 const wordingOf = (blocker: Blocker, code: string): Wording => [
   steps.has(code) ? 'Updating' : camelCase(code),
-  blocker.code === 'MANUAL' ? 'waiting for a person to select the next node' : sentenceOf(blocker).slice(0, longestMessage),
+  blocker.code === 'MANUAL' ? 'waiting for you to select the next node' : sentenceOf(blocker).slice(0, longestMessage),
 ];
 
 /** Whether the stored status calls this generation complete. An earlier release kept no other note of that. */
@@ -42,10 +42,10 @@ export function conditionsOf(
   const open: Wording =
     wait === undefined ? ['Updating', 'nodes are being updated'] : wordingOf(wait, stuck?.code ?? wait.shownAs ?? wait.code);
   const progress: Wording = state === 'done' ? ['UpToDate', 'every node is up to date'] : open;
-  const alarm: Wording = stuck === undefined ? ['NotBlocked', 'nothing needs a person'] : open;
+  const alarm: Wording = stuck === undefined ? ['NotBlocked', 'no manual action is needed'] : open;
   const isReady = hasCompleted && stuck === undefined;
   const readiness: Wording =
-    isReady && state !== 'done' ? ['RolledOut', 'this generation has been complete, and nothing needs a person'] : progress;
+    isReady && state !== 'done' ? ['RolledOut', 'this generation has been complete, and no manual action is needed'] : progress;
   return [
     condition('Complete', state === 'done', progress),
     condition('Blocked', stuck !== undefined, alarm),

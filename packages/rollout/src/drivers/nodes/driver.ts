@@ -141,7 +141,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   };
   const driver: UpdateDriver = {
     limit: limitOf(pool, policy, left),
-    unreadable: snapshot.record !== undefined && record === undefined ? recordUnreadable('the record') : undefined,
+    unreadable: snapshot.record !== undefined && record === undefined ? recordUnreadable('the stored state in "record"') : undefined,
     gates: options.gates ?? [],
     // The caller may have agents, or update the nodes itself.
     updater: overlay === undefined ? 'the updater' : undefined,

@@ -161,7 +161,12 @@ function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
     const wanted =
       own(ill, name) === undefined ? undefined : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
     const writes = annotationsOf(node)[marks.ill] === wanted ? [] : [annotateNode(node, { [marks.ill]: wanted ?? null })];
-    return decide('configure', `Node/${name}`, wanted === undefined ? 'the node is no longer ill' : 'the node is ill', writes);
+    return decide(
+      'configure',
+      `Node/${name}`,
+      wanted === undefined ? 'the node is healthy again' : 'the node is unhealthy after its update',
+      writes,
+    );
   });
 }
 

@@ -151,7 +151,7 @@ function decisionsOf({ rollout, left, takesBareSuccess }: NodesRollout, { closin
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),
     ...planReleases(rollout),
     ...decideEach([...closing], ([name, write]) =>
-      decide('record', `Node/${name}`, 'its slot is not used', write.verb === 'patch' ? [write] : []),
+      decide('record', `Node/${name}`, 'it was selected, but is not being updated', write.verb === 'patch' ? [write] : []),
     ),
     ...decideEach(grants, ({ node, writes }) => decide('select', `Node/${node.name}`, "it is the node's turn, so it is cordoned", writes)),
     ...planStaging(rollout),

@@ -76,7 +76,7 @@ function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[
       hostStateOf(poolView(node, name).node) !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
     if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
       return stuck?.status === 'True'
-        ? wait(`and needs a person (${quoted(stuck.message ?? '')})`)
+        ? wait(`and needs manual action (${quoted(stuck.message ?? '')})`)
         : { ...wait('and is not complete'), isPlanned: true };
     const down = members.find((node) => !isReady(node));
     // Another pool may be rebooting it.
@@ -100,7 +100,7 @@ const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly strin
     : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
 
 const notSelected = (node: string): Blocker =>
-  blocked('NO_REPORT', `the pool no longer selects ${node}, which its update has left unwell or unproven`, {
+  blocked('NO_REPORT', `the pool no longer selects ${node}, which has not proved healthy since its update`, {
     help: 'correct spec.nodeSelector or the labels of the node, or set it aside',
   });
 

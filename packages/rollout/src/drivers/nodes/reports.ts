@@ -19,7 +19,7 @@ import { hasOpenAttempt, successTime } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, listed, nameOf, own } from '../../objects/helpers.js';
-import { minute } from '../../objects/time.js';
+import { minute, shownTime } from '../../objects/time.js';
 import { type Key, policyKeys } from '../../policy/keys.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { Check } from '../../policy/values.js';
@@ -97,7 +97,9 @@ export function answerOf(node: Node, { revision, kubernetesVersion, since = 0 }:
   }
   // A report from the future would never expire.
   if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
-    return blocked('NO_REPORT', `the agent on ${name} last reported at ${report.at}`, { help: 'check that it runs, and its clock' });
+    return blocked('NO_REPORT', `the agent on ${name} last reported at ${shownTime(report.at)}`, {
+      help: 'check that it runs, and its clock',
+    });
   if (Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay || isUnanswered(node, now))
     return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);
   if (report.state === 'error') return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);

@@ -39,8 +39,8 @@ const uses = {
   claimed: 'is being updated by',
   granted: 'is about to be updated by',
   returning: 'is being returned to service by',
-  ill: 'is ill since its update by',
-  unwell: 'has not proved healthy to',
+  ill: 'has been unhealthy since its update by',
+  unwell: 'has not proved healthy since its update by',
   canary: 'is a canary of',
 } as const;
 
@@ -148,7 +148,7 @@ export function sharingOf(
         const working = pools.filter((by, at) => comesBack(by && (by.used.get(names[at]!) ?? 'granted')));
         const behind = working.flatMap((by) => (by === self ? [] : by!.name));
         const users = names.map((each, at) => `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`);
-        const cause = `the limit of ${of.limit} in pool ${of.name} is used up by ${listed(users, 5)}`;
+        const cause = `maxUnavailable (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
         return { ...waitFor(names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause, working.length > 0), behind };
       };
     });
@@ -183,7 +183,7 @@ export function sharingOf(
       const preparing = rivalsOn(name).find(isPreparing);
       if (preparing !== undefined) return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
       const next = hasSlot(name) ? undefined : ahead.find(({ members }) => members.has(name));
-      return next && { ...waitFor(`pool ${next.name} has waited longer for a slot`), behind: self.queued?.behind ?? [] };
+      return next && { ...waitFor(`pool ${next.name} has waited longer to update a node`), behind: self.queued?.behind ?? [] };
     };
   }
 

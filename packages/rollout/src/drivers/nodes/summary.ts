@@ -36,7 +36,7 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', { help: 
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
 const notGivenBack = (left: Leavers): Blocker =>
-  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and is given back once its update has ended`, {
+  blocked('AGENT', `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and returns to service once its update has ended`, {
     help: 'if this lasts, check the log of the program that updates it, or set the node aside',
   });
 

@@ -33,9 +33,9 @@ describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
     expect(reasonAfter(pool, 1)).toBe('BUDGET_USED_UP as DRAIN');
     expect(pool.report().poolStatus.nodes[0]?.reason).toBe('DRAIN');
     expect(pool.said()).toContain('db/store');
-    expect(pool.said()).not.toMatch(/get the other pods|given back/);
+    expect(pool.said()).not.toMatch(/get the other pods|is canceled/);
     expect(reasonAfter(pool, 5)).toBe('BUDGET_USED_UP');
-    expect(pool.said()).toContain('get the other pods of the budget ready again');
+    expect(pool.said()).toContain('get the other pods of the PodDisruptionBudget ready again');
   });
 
   const unreadyPod = mergePatch(member(1), { status: unready }) as Pod;

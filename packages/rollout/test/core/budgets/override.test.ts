@@ -30,7 +30,7 @@ describe.each(planners)('%s, with drainDespiteImpossibleBudgets', (_, decide) =>
       { pods: [member(0)], budgets: [budget({ most: 0, closed: during })] },
       { drainDespiteImpossibleBudgets: true },
     );
-    expect(detail).toContain('it closed during this rollout, so wait until it opens again, or list db/store in');
+    expect(detail).toContain('it began to block during this rollout, so wait until it allows a disruption again, or list db/store in');
   });
 
   it('overrides the budget of a CloudNativePG primary even if a switchover has renewed it', () => {

@@ -8,7 +8,7 @@ import { begun, budget, member, planners, volume, type Workloads } from './workl
 
 const volumesOn = (values?: string[], key?: string) => [0, 1].map((index) => volume(`data-store-${index}`, values, key));
 const tied: Workloads = { pods: [member(0), member(1)], budgets: [budget({ most: 1 })], volumes: volumesOn() };
-const cause = 'its disruption budget lets 1 of its pods be away, but more can run on no other node (db/store)';
+const cause = 'its disruption budget lets 1 of its pods be unavailable, but more than that fit on no other node (db/store)';
 
 const cases: readonly (readonly [string, Partial<Workloads>, boolean])[] = [
   ['two local disks under a budget of one', {}, false],

@@ -48,7 +48,7 @@ describe.each(pools)('%s with %j', (kind: Kind, policy: PoolPolicy) => {
     const pool = stopped();
     const end = pool.minute + week;
     pool.newVersion().update(first);
-    expect(pool.said()).toContain(`stops no later version from ${pool.time(end)}`);
+    expect(pool.said()).toContain(`stops blocking later versions at ${pool.time(end)}`);
     expect([pool.after(end - pool.minute - 1), pool.after(1), finishes(pool)]).toEqual([2, 3, true]);
   });
 

@@ -29,7 +29,7 @@ describe.each(every)('%s', (kind) => {
 
   it.each<[string, readonly Pod[], readonly Pod[], string]>([
     ['crashes, and was well before', [app('web', first)], [app('web', first, crashing)], 'had 1 ready pods before the update'],
-    ['crashes, and is well on an old node', [app('web', third)], [app('web', first, crashing)], 'well on nodes without the update'],
+    ['crashes, and is well on an old node', [app('web', third)], [app('web', first, crashing)], 'healthy on nodes without the update'],
     ['cannot pull its image', [app('web', first)], [app('web', first, noImage), app('api', first)], 'does not start (ImagePullBackOff)'],
     ['is unready, and has fewer ready pods', [app('web', first)], [app('web', first, unready), app('api', first)], 'is not ready'],
     [

@@ -52,7 +52,7 @@ describe('a MachineDeployment of an automatic pool', () => {
     expect([selection, nodes[3]?.waitsFor, nodes[3]?.detail]).toEqual([
       'NO_FREE_SLOT',
       'NO_FREE_SLOT',
-      expect.stringContaining('the limit of 1 of MachineDeployment pool-z1 is used up by node-01'),
+      expect.stringContaining('maxUnavailable (1) of MachineDeployment pool-z1 is used up by node-01'),
     ]);
   });
 

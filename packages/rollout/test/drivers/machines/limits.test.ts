@@ -92,7 +92,7 @@ describe('budgets', () => {
       ...Array.from({ length: 3 }, () => 'NO_FREE_SLOT'),
     ]);
     expect(report.nodes[0]?.detail).toBe(
-      'the limit of 1 is used up by node-07 (not ready); repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable',
+      'maxUnavailable (1) is used up by node-07 (not ready); repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable',
     );
     const { deployments } = poolBeforeUpdate({ nodes: 10, maxUnavailable: 2 });
     expect(explain({ ...pool.world.snapshot(), deployments }, {}, pool.now()).selection).toBeUndefined();
@@ -107,7 +107,7 @@ describe('budgets', () => {
     pool.patchNode('node-08', down);
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes.find(({ node }) => node === 'node-02')?.detail).toBe(
-      'the limit of 4 is used up by node-01 (failed), node-06 (cordoned), node-07 (cordoned), node-08 (not ready), machine-09 (no node yet)' +
+      'maxUnavailable (4) is used up by node-01 (failed), node-06 (cordoned), node-07 (cordoned), node-08 (not ready), machine-09 (no node yet)' +
         '; fix the cause, then retry the update',
     );
   });
@@ -116,7 +116,7 @@ describe('budgets', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     pool.settle();
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe(
-      'the limit of 1 is used up by node-01 (being updated); no action needed',
+      'maxUnavailable (1) is used up by node-01 (being updated); no action needed',
     );
   });
 

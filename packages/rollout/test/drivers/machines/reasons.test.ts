@@ -17,12 +17,12 @@ describe('why a node waits', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), policy);
     pool.settle();
     for (const name of ['node-01', 'node-02']) pool.patchNode(name, selected);
-    expect(reasonsOf(pool, policy)['node-01']).toBe('SLOT: gets a slot next; no action needed');
+    expect(reasonsOf(pool, policy)['node-01']).toBe('SLOT: is about to be selected; no action needed');
     pool.settle();
     expect(reasonsOf(pool, policy)).toEqual({
       'node-01': 'AGENT: waiting for the node agent; no action needed',
       'node-02': 'NO_FREE_SLOT: manualMaximumParallel is 1, and these nodes are being updated: node-01; no action needed',
-      'node-03': 'MANUAL: waiting to be selected; select it, or start a conductor',
+      'node-03': 'MANUAL: waiting to be selected; select it to start its update',
     });
     pool.patchDeployment({ spec: { paused: true } });
     expect(reasonsOf(pool, policy)['node-02']).toBe('PAUSED: the pool is paused; resume it');
@@ -34,7 +34,7 @@ describe('why a node waits', () => {
     pool.settle();
     expect(reasonsOf(pool)).toEqual({
       'node-01': 'AGENT: waiting for the node agent; no action needed',
-      'node-02': 'MANUAL: waiting to be selected; select it, or start a conductor',
+      'node-02': 'MANUAL: waiting to be selected; select it to start its update',
     });
   });
 

@@ -53,7 +53,7 @@ describe('the conditions of kstatus', () => {
 
 it('a manual pool asks for a selection, not for a conductor', () => {
   const pool = outdated('a', { orchestrationType: 'Manual' }).pools.get('metal');
-  expect(findCondition(pool, 'Complete')?.message).toBe('waiting for a person to select the next node');
+  expect(findCondition(pool, 'Complete')?.message).toBe('waiting for you to select the next node');
 });
 
 describe('a host that does not answer', () => {
@@ -84,7 +84,7 @@ describe('a pool that waits for another', () => {
   it('is stuck an hour after that one, with its cause', () => {
     const cluster = waiting({}).patch('b', cordon(true)).settle().settle(60);
     expect([stalledBy(cluster, 'first'), stalledBy(cluster)]).toEqual([expect.stringContaining('cordoned'), undefined]);
-    expect(stalledBy(cluster.settle(60))).toMatch(/pool first goes first, and needs a person \(.*cordoned/);
+    expect(stalledBy(cluster.settle(60))).toMatch(/pool first goes first, and needs manual action \(.*cordoned/);
   });
 
   it('is stuck after an hour if that one does not exist', () => {

@@ -115,7 +115,7 @@ describe('a node in several pools', () => {
     const annotations = { 'inplace.gardener.cloud/set-aside': JSON.stringify({ a: { as: 'gone', at: cluster.now(), uid: 'earlier' } }) };
     cluster.pools.set('os', { ...os, metadata: { ...os.metadata, annotations } });
     cluster.apply({ paused: false }, 'os').settle();
-    expect(cluster.detail('b', 'os')).toContain('the limit of 1 in pool boot is used up by a');
+    expect(cluster.detail('b', 'os')).toContain('maxUnavailable (1) of pool boot is used up by a');
     expect(cluster.roll()).toBe(1);
     expect(cluster.states()).toEqual([complete, complete]);
   });
@@ -126,7 +126,7 @@ describe('a node in several pools', () => {
     expect([cluster.conditions('os'), cluster.detail('a', 'os'), cluster.detail('b', 'os')]).toEqual([
       'Complete=False/OtherPoolBusy Blocked=False',
       expect.stringContaining('a is being updated by pool boot'),
-      expect.stringContaining('the limit of 1 in pool os is used up by a (pool boot)'),
+      expect.stringContaining('maxUnavailable (1) of pool os is used up by a (pool boot)'),
     ]);
   });
 
@@ -158,7 +158,10 @@ describe('a node in several pools', () => {
   it('that is ill stops its other pool, whatever the limits, until it is well', () => {
     const cluster = new Shared('abc', { boot: { nodes: 'a', ...limit(3) }, os: { ...limit(3), paused: true } });
     cluster.settle().run('a').settle().patch('a', notReady).settle(10).apply({ paused: false }, 'os').roll();
-    expect([cluster.done, cluster.detail('b', 'os')]).toEqual([['boot/a'], expect.stringContaining('a is ill since its update')]);
+    expect([cluster.done, cluster.detail('b', 'os')]).toEqual([
+      ['boot/a'],
+      expect.stringContaining('a has been unhealthy since its update'),
+    ]);
     cluster.patch('a', { status: { conditions: [{ type: 'Ready', status: 'True' }] } }).roll();
     expect(cluster.states()).toEqual([complete, complete]);
   });

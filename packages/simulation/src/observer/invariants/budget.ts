@@ -4,7 +4,7 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const budget: Invariant = {
   number: 1,
-  title: 'Budget: no more nodes are out of service than the pool allows',
+  title: 'Availability: no more nodes are unavailable than maxUnavailable allows',
   isBroken: (sight) => {
     const { before, after, world, pools } = sight;
     const pool = pools.find(({ name }) => name === poolOf(after));

@@ -3,7 +3,7 @@ import { type Invariant, isMachine } from './invariant.js';
 
 export const conservation: Invariant = {
   number: 5,
-  title: 'Conservation: every machine has one set; only a decision adds or removes one',
+  title: 'Machines: each is in one MachineSet, and none is added or removed by accident',
   isBroken: (sight) => {
     const { before, after, write, programs } = sight;
     if (!isMachine(sight)) return undefined;

@@ -3,7 +3,7 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const cordon: Invariant = {
   number: 3,
-  title: 'Cordon ownership: only our own cordon is undone',
+  title: 'Cordons: a node that someone else cordoned stays cordoned',
   isBroken: (sight) => {
     const { before, after, write, programs } = sight;
     if (!isNode(sight) || after === undefined || before?.spec?.unschedulable !== true || isClaimed(before)) return undefined;

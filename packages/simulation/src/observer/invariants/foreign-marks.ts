@@ -3,7 +3,7 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const foreignMarks: Invariant = {
   number: 8,
-  title: 'Foreign marks survive: labels, annotations, taints and conditions of others stay',
+  title: 'Other tools: their labels, annotations, taints and conditions are kept',
   isBroken: (sight) => {
     const { before, after, write, programs } = sight;
     if (!isNode(sight) || before === undefined || after === undefined || !programs.isOurs(write.userAgent)) return undefined;

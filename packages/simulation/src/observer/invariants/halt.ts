@@ -4,12 +4,12 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const halt: Invariant = {
   number: 6,
-  title: 'Halt: a failed node keeps its slot',
+  title: 'Failures: a failed node keeps counting as unavailable',
   isBroken: (sight) => {
     const { before, after, write } = sight;
     if (!isNode(sight) || after === undefined || !isTaken(before) || isPerson(write.userAgent)) return undefined;
     // A release takes mark and claim off in one patch, so what stood before it counts too.
-    if (!isTaken(after)) return hasFailed(before) || hasFailed(after) ? 'lost its slot while failed' : undefined;
+    if (!isTaken(after)) return hasFailed(before) || hasFailed(after) ? 'stopped counting as unavailable while failed' : undefined;
     const isRetried = hasFailed(before) && !hasFailed(after) && !hasSucceeded(after) && targetOf(before) === targetOf(after);
     return isRetried ? 'its failure was cleared without a retry by a user or a new target' : undefined;
   },

@@ -3,7 +3,7 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const manual: Invariant = {
   number: 7,
-  title: 'Manual never selects by itself; a pause stops selections',
+  title: 'Selection: no node is selected automatically in a manual or paused pool',
   isBroken: (sight) => {
     const { before, after, world, pools, write } = sight;
     if (!isNode(sight) || isTaken(before) || !isTaken(after)) return undefined;

@@ -3,12 +3,12 @@ import { type Invariant, isNode } from './invariant.js';
 
 export const order: Invariant = {
   number: 2,
-  title: 'Order: drained before ready, ready before the update begins',
+  title: 'Order: a node is drained before its update begins',
   isBroken: (sight) => {
     const { before, after, world, write, programs } = sight;
     if (!isNode(sight) || after === undefined) return undefined;
     const isOpened = before?.spec?.unschedulable === true && after.spec?.unschedulable !== true;
-    if (isOpened && isTaken(after) && programs.isOurs(write.userAgent)) return 'uncordoned before it was given back';
+    if (isOpened && isTaken(after) && programs.isOurs(write.userAgent)) return 'uncordoned before its update had ended or was canceled';
     if (!mayBegin(before) && mayBegin(after)) {
       const left = world.all('pods').filter((pod) => pod.spec?.nodeName === write.name && mustLeave(pod));
       if (left.length > 0) return `marked ready with ${left.length} pods on it`;

@@ -12,7 +12,7 @@ import {
   type World,
 } from '../world.js';
 
-export const progressTitle = 'Progress: every candidate ended updated and clean';
+export const progressTitle = 'Progress: every outdated node was updated and returned to service';
 
 interface Complaint {
   readonly object: string;
@@ -47,7 +47,7 @@ function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complain
     ...labels.filter((key) => label(node, key) !== undefined),
     ...annotations.filter((key) => annotation(node, key) !== undefined),
     ...(hasSoftTaint(node) && tainted.has(node.metadata?.name ?? '') ? ['the PreferNoSchedule taint'] : []),
-    ...(mayBegin(node) ? ['an open gate'] : []),
+    ...(mayBegin(node) ? ['the ready-for-update label or condition'] : []),
     ...(attempt !== undefined && attempt.ended === undefined ? ['an attempt that did not end'] : []),
   ];
   return left.length === 0 ? [] : [{ object: `nodes/${node.metadata?.name ?? ''}`, detail: `left behind: ${left.join(', ')}` }];
@@ -64,7 +64,7 @@ function unmoved(world: World, deployment: Observed): readonly Complaint[] {
   });
   const slots = Object.keys(slotsOf(deployment));
   return [
-    ...(slots.length === 0 ? [] : [{ object, detail: `slots left in the record: ${slots.join(', ')}` }]),
+    ...(slots.length === 0 ? [] : [{ object, detail: `nodes still selected in the stored state: ${slots.join(', ')}` }]),
     ...(machines.length === deployment.spec?.replicas
       ? []
       : [{ object, detail: `${machines.length} machines, ${deployment.spec?.replicas ?? 0} wanted` }]),

@@ -2,7 +2,7 @@ import { isPerson } from '../programs.js';
 import { attemptOf, claimOf, hasSucceeded, isTaken, poolOf, slotsOf } from '../world.js';
 import { isNode, type Sight } from './invariant.js';
 
-export const restartTitle = 'Restart: a crash repeats no attempt, loses no slot and claims no node twice';
+export const restartTitle = 'Restarts: after a crash, no update is repeated or forgotten';
 
 /** Judges with a memory: what a process that starts from nothing must find in the cluster instead of doing it again. */
 export function createRestartJudge(): (sight: Sight) => string | undefined {
@@ -37,7 +37,7 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
       const node = world.get('nodes', name);
       return kept[name]?.since !== since && node?.metadata?.uid === uid && isTaken(node) && claimOf(node)?.since === since;
     });
-    return lost.length === 0 ? undefined : `dropped the slot of ${lost.map(([name]) => name).join(', ')}, which still holds it`;
+    return lost.length === 0 ? undefined : `dropped the selection of ${lost.map(([name]) => name).join(', ')}, whose update has not ended`;
   };
 
   /** The next leader counts what the record holds: a claim that it does not hold yet may be one too many. */
@@ -47,7 +47,7 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
     if (has === undefined || has.since === '' || isTaken(before) || !programs.isController(write.userAgent)) return undefined;
     const deployments = world.all('machinedeployments').filter((deployment) => poolOf(deployment) === poolOf(after));
     const isRecorded = deployments.some((deployment) => slotsOf(deployment)[write.name]?.since === has.since);
-    return deployments.length === 0 || isRecorded ? undefined : 'claimed before the record of its pool had the slot';
+    return deployments.length === 0 || isRecorded ? undefined : 'claimed before its pool had stored the selection';
   };
 
   return (sight) => (isNode(sight) ? (repeated(sight) ?? claimedTwice(sight) ?? unrecorded(sight)) : lostSlot(sight));

@@ -3,7 +3,7 @@ import { type Invariant, isMachine, type Sight } from './invariant.js';
 
 export const target: Invariant = {
   number: 4,
-  title: 'Tie to target: a success counts only for the requested update',
+  title: 'Results: a success counts only for the requested update',
   isBroken: (sight) => {
     const { before, after, world } = sight;
     if (!isMachine(sight) || before === undefined || after === undefined || ownerOf(before) === ownerOf(after)) return undefined;

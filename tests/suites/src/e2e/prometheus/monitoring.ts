@@ -139,7 +139,7 @@ export const monitoring: Story = async function* (context) {
     ['pool', 'updated', 'state'],
     [`${conducted} 2 of 3 held`, `${plain} 4 of 4 done`, `${machines} 2 of 3 held`, `${technicalID}/workers 12 of 12 done`],
   );
-  yield await shows('it calls for nobody', 'What needs a person', ['pool'], []);
+  yield await shows('it calls for nobody', 'What needs manual action', ['pool'], []);
   const expressions = groups.flatMap(({ rules }) => rules.map(({ expr }) => expr));
   const errors = await Promise.all(expressions.map((each) => prometheus.query(each).then(() => [], String)));
   yield { title: 'every alert can be evaluated', problems: errors.flat(), figures: `${expressions.length} queries` };
@@ -154,7 +154,7 @@ export const monitoring: Story = async function* (context) {
   );
   await shoot.inplace('release', 'gpu-3');
   const failed = [`${conducted} gpu-3 FAILED`, `${plain} metal-1 FAILED`, `${machines} gpu-3 FAILED`];
-  yield await shows('the dashboard names the failed nodes', 'What needs a person', ['pool', 'node', 'reason'], failed);
+  yield await shows('the dashboard names the failed nodes', 'What needs manual action', ['pool', 'node', 'reason'], failed);
   const ofPools = async () => (await prometheus.alerts()).filter(({ labels }) => labels['pool'] !== undefined);
   const named = async (): Promise<{ problems: readonly string[] }> => {
     const found = (await ofPools()).map(({ labels: { pool, node, reason } }) => `${pool} ${node} ${reason}`).sort();

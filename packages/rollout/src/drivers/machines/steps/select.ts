@@ -28,7 +28,9 @@ export function planSelection(context: StepContext): readonly Decision[] {
     text === (stored ?? formatRecord({ templateHash: view.deployments[0]?.hash ?? '', selected: {} }));
   const starting = grants.map(({ node }) => node.name);
   const text = withClock(judgeMachines(context, starting).clock, view.record?.stall, format, isStored);
-  const retries = decideEach(refusing, ([name, write]) => decide('record', `Node/${name}`, 'its slot is not used', [write]));
+  const retries = decideEach(refusing, ([name, write]) =>
+    decide('record', `Node/${name}`, 'it was selected, but is not being updated', [write]),
+  );
   const record: readonly Write[] = [
     ...[...closing.values()].filter((write) => !refusing.some(([, each]) => each === write)),
     ...(isStored(text) ? [] : [recordPatch(view.holder, text)]),
@@ -43,7 +45,9 @@ export function planSelection(context: StepContext): readonly Decision[] {
     {
       kind: names.length > 0 ? 'select' : failures.length > 0 ? 'judge' : 'record',
       subject: `MachineDeployment/${nameOf(view.holder)}`,
-      why: [...(names.length > 0 ? [`slots for ${names.join(', ')}`] : []), ...notes].join('; ') || 'the pool record is out of date',
+      why:
+        [...(names.length > 0 ? [`selected for update: ${names.join(', ')}`] : []), ...notes].join('; ') ||
+        'the stored state of the rollout is out of date',
       writes: [...record, ...claims],
       ...(reliesOn.length > 0 && { reliesOn }),
     },

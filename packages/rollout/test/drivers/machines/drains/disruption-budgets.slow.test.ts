@@ -39,7 +39,7 @@ describe('a disruption budget that our own updates use up', () => {
     expect(pool.cordoned()).toEqual(['node-01']);
     expect(waitsFor(pool).slice(1)).toEqual(['BUDGET_IN_USE', 'BUDGET_IN_USE']);
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]?.detail).toBe(
-      'pod default/osd-node-02: its disruption budget default/osd has no room while these nodes are updated: node-01; no action needed',
+      'pod default/osd-node-02: its disruption budget default/osd allows no further disruption while these nodes are updated: node-01; no action needed',
     );
   });
 
@@ -103,7 +103,7 @@ describe('a disruption budget that has not recovered when a node is given back',
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[1]).toMatchObject({
       waitsFor: 'BUDGET_IN_USE',
       detail:
-        'pod default/osd-node-02: its disruption budget default/osd has not recovered from the update of node-01; budget default/osd has 2 of 3 pods healthy, and lacks 1 pod that was not found; the node waits at most until 2026-11-30T12:40:00.000Z',
+        'pod default/osd-node-02: its disruption budget default/osd has not recovered from the update of node-01; disruption budget default/osd has 2 of 3 pods healthy, and lacks 1 pod that was not found; the node waits at most until 2026-11-30T12:40:00Z',
     });
     pool.pass(30);
     pool.settle();
@@ -136,7 +136,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
     refusing.settle();
     expect(refusing.cordoned()).toEqual(['node-01']);
     expect(explain(refusing.world.snapshot(), {}, refusing.now()).nodes[0]?.detail).toMatch(
-      /without progress, the node is given back at 2026-11-30T14:00:00.000Z; /,
+      /without progress, the drain is canceled at 2026-11-30T14:00:00Z; /,
     );
     refusing.pass(1);
     refusing.settle();
@@ -159,7 +159,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
     for (let minute = 0; minute < 600; minute += 1) {
       if (minute === 130)
         expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain(
-          'given back at 2026-11-30T14:01:00.000Z; the next try is when that has changed, or after 2026-11-30T14:31:00.000Z',
+          'the drain was canceled at 2026-11-30T14:01:00Z; the next try is when that has changed, or after 2026-11-30T14:31:00Z',
         );
       const before = pool.cordoned().length;
       pool.settle();

@@ -125,7 +125,7 @@ describe('drains', () => {
     ['forbidden', 'EVICTION_FORBIDDEN', 'allow the controller to create pods/eviction'],
     ['throttled', 'EVICTION_THROTTLED', 'the eviction is retried after the delay that the server requested'],
     ['blocked', 'EVICTION_BLOCKED', 'the eviction is retried'],
-    ['several-budgets', 'SEVERAL_BUDGETS', 'change the selectors so that only one budget covers the pod'],
+    ['several-budgets', 'SEVERAL_BUDGETS', 'change the selectors so that only one PodDisruptionBudget covers the pod'],
     ['error', 'EVICTION_ERROR', 'the eviction is retried'],
   ] as const)('an eviction answered with `%s` makes no node ready, and is told by a reason of its own', (outcome, waitsFor, help) => {
     const pool = drive(refusing(outcome, 'no'));
@@ -133,7 +133,7 @@ describe('drains', () => {
     expect(pool.phases()['node-01']).toBe('Draining');
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
       waitsFor,
-      detail: `pod default/web: no; without progress, the node is given back at 2026-11-30T14:00:00.000Z; ${help}`,
+      detail: `pod default/web: no; without progress, the drain is canceled at 2026-11-30T14:00:00Z; ${help}`,
     });
   });
 

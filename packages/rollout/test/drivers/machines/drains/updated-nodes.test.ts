@@ -36,7 +36,7 @@ describe('a node without a baseline that is updated and takes no pods yet', () =
     const pool = afterFirst([], [taint('example.com/driver-missing')]);
     expect(reportOf(pool).nodes[0]).toMatchObject({
       waitsFor: 'NODE_TAINTED',
-      detail: 'updated, but its new taint example.com/driver-missing keeps pods off, so it keeps its slot; no action needed',
+      detail: 'updated, but its new taint example.com/driver-missing keeps pods off, so it counts as unavailable; no action needed',
     });
     pool.pass(60);
     pool.settle();
