@@ -2,6 +2,7 @@
 import { isRecord } from '@gardener-inplace/api';
 import { isSafeInCode, mayBeCode, replaceVariables, scriptIndex, withOlderNames } from '@gardener-inplace/api/helpers';
 import type { Call } from '@gardener-inplace/rollout';
+import { chatText, isShownInChat } from './chat-text.js';
 import { CallFailure } from './failure.js';
 
 /** A call with the name of its pool. */
@@ -25,7 +26,7 @@ const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
   WHEN: call.when,
   OUTCOME: call.outcome ?? '',
   OTHERS_AWAY: String(call.othersAway),
-  TEXT: textOf(call),
+  TEXT: chatText(textOf(call)),
 });
 
 /** Every variable is set, so that none is inherited from the hook that started this process. */
@@ -41,7 +42,9 @@ export const expand = (text: string, call: PoolCall, place: keyof typeof unsafe,
   replaceVariables(text, (name, written) => {
     // These two were always replaced in a script, and are harmless there.
     if (place === 'script' && written !== 'NODE' && written !== 'POOL') return undefined;
-    const [value, isName] = [valuesOf(call)[name]!, name === 'NODE_NAME' || name === 'POOL'];
+    // A header takes only ASCII, which the text for a chat need not be.
+    const value = name === 'TEXT' && place === 'header' ? textOf(call) : valuesOf(call)[name]!;
+    const isName = name === 'NODE_NAME' || name === 'POOL';
     if (isName && !/^\w[\w.-]*$/.test(value)) throw new CallFailure(`cannot use this name for $(${written})`);
     if (value === '' && call.kind === 'check') throw new CallFailure(`has no value for $(${written})`);
     if (unsafe[place].test(value)) throw new CallFailure(`cannot use the value of $(${written}) in its ${place}`);
@@ -60,16 +63,22 @@ export function wordsOf(command: readonly string[], call: PoolCall): readonly st
 export const headersOf = (call: PoolCall): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(call.action.headers ?? {}).map(([name, value]) => [name.toLowerCase(), expand(value, call, 'header')]));
 
+const mapValues = <Value>(record: Readonly<Record<string, Value>>, change: (value: Value, key: string) => Value): Record<string, Value> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value, key)]));
+
+function fill(value: unknown, values: Readonly<Record<string, string>>): unknown {
+  if (typeof value === 'string') return replaceVariables(value, (name) => values[name]);
+  if (Array.isArray(value)) return value.map((each) => fill(each, values));
+  return isRecord(value) ? mapValues(value, (each) => fill(each, values)) : value;
+}
+
 /** Slack and Mattermost show the `text` of the default, and ignore the rest. */
 export function bodyOf(call: PoolCall): object {
   const { name, when, pool, node, target, othersAway, outcome, action } = call;
   const values = valuesOf(call);
-  function fill(value: unknown): unknown {
-    if (typeof value === 'string') return replaceVariables(value, (key) => values[key]);
-    if (Array.isArray(value)) return value.map(fill);
-    return isRecord(value) ? Object.fromEntries(Object.entries(value).map(([key, each]) => [key, fill(each)])) : value;
-  }
-  return (fill(action.body) as object | undefined) ?? { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
+  if (action.body === undefined) return { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
+  const forChat = mapValues(values, (value, key) => (key === 'TEXT' ? value : chatText(value)));
+  return mapValues(action.body, (value, key) => fill(value, isShownInChat(key, action.notification === true) ? forChat : values));
 }
 
 /** Equal for checks that send the same request. An address in a Secret may name the node, and a command always learns it. */
