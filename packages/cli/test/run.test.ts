@@ -16,7 +16,7 @@ describe('the program', () => {
   });
 
   it('lists the commands in the same groups in its help and in the manual', async () => {
-    const help = (await runCommand(['--help'])).stdout.match(/^[A-Z].*(?=:$)|(?<=^ {2})[a-z-]+/gm);
+    const help = (await runCommand(['--help'])).stdout.match(/^[A-Z].*(?=:$)|(?<=^ {2})[a-z-]+(?= {2})/gm);
     const manual = (await runCommand(['help', '--markdown'])).stdout.match(/(?<=^\*\*).*(?=\*\*$)|(?<=^- \[)[a-z-]+/gm);
     expect(help?.slice(0, 7)).toEqual(['Follow a rollout', 'status', 'explain', 'plan', 'lint', 'Hold back or recover a node', 'hold']);
     expect(manual).toEqual(help);

@@ -1,5 +1,5 @@
 // `status --wait`. It lists the objects anew each time, because a watch that is silently broken could end it on an old state.
-import { listed } from '@gardener-inplace/api/helpers';
+import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call, Name } from '../command-line/command.js';
@@ -22,7 +22,10 @@ interface End {
   readonly problem: Problem | undefined;
 }
 
-/** Reads the pools until they are complete, one needs a person, or `--timeout` has passed. Once it has read them, it waits out outages. */
+/**
+ * Reads the pools until they are complete, one needs manual action, or `--timeout` has passed. Once it has read them, it waits out
+ * outages.
+ */
 export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): Promise<End> {
   const deadline = performance.now() + (timeLimitOf(call, 'timeout') ?? Infinity);
   return withCluster(call, async (cluster) => {
@@ -59,10 +62,20 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
 function awaited(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
   const name = wanted?.name;
   const [skipped] = loaded.unreadable;
-  if (name === undefined || skipped === undefined || loaded.pools.some((pool) => pool.name === name)) return narrowPools(loaded, wanted);
+  if (name === undefined || loaded.pools.some((pool) => pool.name === name)) return narrowPools(loaded, wanted);
+  if (skipped === undefined && readDuration(name) !== undefined) throw durationAsPool(name);
+  if (skipped === undefined) return narrowPools(loaded, wanted);
   const detail = `no pool that can be read has this name, and ${skipped}`;
   throw new Problem('STATE_UNKNOWN', { where: `pool ${name}`, detail, help: "check the name, or restart that pool's program" });
 }
+
+/** The `--wait` of `roll` takes a duration, so `status --wait 5m` is an easy mistake. */
+const durationAsPool = (name: string): Problem =>
+  new Problem('POOL_UNKNOWN', {
+    where: `pool ${name}`,
+    detail: 'no in-place pool has this name',
+    help: `--wait takes no value; to limit the wait, use --wait --timeout ${name}`,
+  });
 
 const isSettled = ({ report, doubt }: ReportedPool): boolean => report.poolStatus.state === 'done' && !doubt?.isStale;
 
@@ -89,7 +102,8 @@ function needOfPerson(pools: readonly ReportedPool[]): Problem | undefined {
   const found = pools.find(({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale);
   const { code = '' } = found?.report.poolStatus.needsPerson ?? {};
   return (
-    found && new Problem(code, { where: `pool ${found.pool}`, detail: 'the pool needs a person', help: `see ${explainCommand(found)}` })
+    found &&
+    new Problem(code, { where: `pool ${found.pool}`, detail: 'the pool needs manual action', help: `see ${explainCommand(found)}` })
   );
 }
 
@@ -99,7 +113,7 @@ function whyUnknown(call: Call, loaded: LoadedPools, pools: readonly ReportedPoo
   const hidden = hiddenPools(call, loaded);
   const [doubt]: readonly Doubt[] = [
     pools.length === 0 ? { detail: 'there is no pool to wait for', help: knownPools([]) } : [],
-    isOfAll && hidden !== undefined ? { detail: hidden, help: 'ask for the right to list inplacepools, or name a pool' } : [],
+    isOfAll && hidden !== undefined ? { detail: hidden, help: 'ask for the RBAC permission to list inplacepools, or name a pool' } : [],
     isOfAll ? loaded.unreadable.map((detail) => ({ detail, help: 'restart its program, or name a pool' })) : [],
     loaded.objects.pods === undefined ? { detail: 'you may not list pods', help: 'ask for a ClusterRole that can list pods' } : [],
     pools.flatMap((pool) => pool.doubt ?? []),

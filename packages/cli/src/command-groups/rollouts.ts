@@ -12,13 +12,14 @@ export const following: CommandGroup = {
       ignoresExtraArguments: true,
       summary: 'show the progress of pools and what each node is waiting for',
       about: [
-        'Start here. Without a pool, it shows all pools. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
+        'Start here. Without a pool, it shows all pools. With -o wide, the row of each node also has its versions and its reason in full. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
         'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them.',
       ],
       flags: [...pools, 'watch', 'wait', 'timeout'],
       switches: ['wait'],
       flagHelp: { wait: 'wait until the pools are complete; exit with 1 if one needs manual action' },
-      example: 'kubectl inplace status gpu -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
+      example:
+        'kubectl inplace status\nkubectl inplace status gpu -o wide -n shoot--dev--demo\nkubectl inplace status workers --wait --timeout 4h',
       load: () => import('../commands/status.js'),
     },
     {
@@ -74,7 +75,6 @@ export const recovering: CommandGroup = {
         'With --failed, it instead returns a failed node to service after its InPlacePool was deleted or has stopped selecting it. While a pool selects the node, use retry.',
       ],
       flags: [...cluster, 'failed', 'dry-run', 'exit-code'],
-      flagHelp: { failed: 'uncordon a failed node that no InPlacePool selects, and remove the labels of its update' },
       example: 'kubectl inplace release gpu-3',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/hold.js'),
@@ -134,7 +134,7 @@ export const steering: CommandGroup = {
         follow: 'keep running, and roll the pool whenever nodes need an update',
       },
       example: 'kubectl inplace roll gpu --max-unavailable 2 --order zone-by-zone --dry-run=client',
-      exitCodes: { 1: 'the rollout stopped and needs attention', 3: 'only nodes that are held or set aside are left' },
+      exitCodes: { 1: 'the rollout stopped and needs manual action', 3: 'only nodes that are held or set aside are left' },
       load: () => import('../commands/roll.js'),
     },
     {
@@ -155,7 +155,7 @@ export const steering: CommandGroup = {
       positionals: 'NODE…',
       summary: 'have an InPlacePool update nodes that are up to date',
       about: [
-        "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's limit, window, checks and hooks apply, and status shows what the request waits for.",
+        "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's maxUnavailable, window, checks and hooks apply, and status shows what the request waits for.",
       ],
       flags: [...cluster, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
       flagHelp: {

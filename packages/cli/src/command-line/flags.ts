@@ -73,7 +73,7 @@ export const flags = {
   strict: { type: 'boolean', about: 'also reject risky changes that Gardener accepts' },
   vocabulary: { type: 'string', value: 'gep|shipped', about: 'use the field names of GEP-0031 or of Gardener releases (default: shipped)' },
   because: { type: 'string', value: 'gone|repair|accepted', about: 'gone for good, waiting for repair, or accepted as it is' },
-  failed: { type: 'boolean', about: 'uncordon a failed node that no InPlacePool selects, and remove its marks' },
+  failed: { type: 'boolean', about: 'uncordon a failed node that no InPlacePool selects, and remove the labels of its update' },
   undo: { type: 'boolean', about: 'let the node count again' },
   all: { type: 'boolean', about: 'select every candidate in manual pools' },
   pool: { type: 'string', value: 'POOL', about: 'limit the command to this pool' },

@@ -7,11 +7,12 @@ import { sentenceKeyOf, sentenceOf, shortSentence } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { checkLines, dataOf, isAboutProgram, needLines, reasonOf, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
-import { displayName } from '../output/pool-summary.js';
+import { joinedWarnings } from '../output/pool-warnings.js';
 import { type Answer, formatOf, print } from '../output/print.js';
+import { displayName } from '../output/reasons.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
-import { counted, grouped } from '../output/summarize.js';
+import { atMost, counted, grouped } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { wayBackBlocks } from '../output/way-back.js';
 import { meansNode, refuseStranded, unknownNodeHelp, withoutNamesakes } from '../pools/find-pool.js';
@@ -102,8 +103,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const title = orchestration === 'Unknown' ? pool : `${pool} (${orchestration})`;
   const noted = nodes.filter(({ notes }) => notes.length > 0).length;
   const drainCheck = advice.commands.drainCheck(advice.argument());
-  const atMost = (lines: readonly string[]): readonly string[] =>
-    lines.length <= limit ? lines : [...lines.slice(0, limit), `  and ${lines.length - limit} more; use -o wide to list them all`];
+  const bounded = (lines: readonly string[]): readonly string[] => atMost(lines, limit, '  ');
   const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
     grouped(sameCode, sentenceKeyOf).map((same) => {
       const [{ blocker }] = same;
@@ -116,11 +116,11 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
     ...[...needLines(reported), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
-    ...atMost([...warnings.map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
+    ...bounded([...joinedWarnings(warnings, limit).map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
-    ...grouped(nodes, reasonOf).flatMap((sameCode) => atMost(reasonLines(sameCode))),
+    ...grouped(nodes, reasonOf).flatMap((sameCode) => bounded(reasonLines(sameCode))),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
-    ...atMost(nextSteps(report)),
+    ...bounded(nextSteps(report)),
   ];
 }
 
@@ -130,10 +130,9 @@ function versionLines(textOf: Parameters<typeof versionPhrases>[0], pool: Report
   return phrases.length === 0 ? [] : [`  versions: ${phrases.join('; ')}`];
 }
 
-function nextSteps({ next, leader, poolStatus }: ReportedPool['report']): readonly string[] {
-  if (next === undefined || leader === 'machine-controller-manager') return [];
-  if (next.length > 0) return ['  next steps:', ...next.map((line) => `    ${line}`)];
-  return [`  next steps: ${poolStatus.needsPerson === undefined ? 'none' : 'a person has to act first'}`];
+function nextSteps({ next = [], leader }: ReportedPool['report']): readonly string[] {
+  if (next.length === 0 || leader === 'machine-controller-manager') return [];
+  return ['  next steps:', ...next.map((line) => `    ${line}`)];
 }
 
 function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {

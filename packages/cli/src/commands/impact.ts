@@ -1,18 +1,17 @@
 import type { Shoot } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
 import type { JudgeShootOptions } from '@gardener-inplace/validation';
-import { type ImpactNote, reviewShoot, type Trigger } from '@gardener-inplace/worker-pool';
+import { type ImpactNote, reviewShoot } from '@gardener-inplace/worker-pool';
 import type { Call } from '../command-line/command.js';
 import { required } from '../command-line/required.js';
 import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
 import { isFolder } from '../files/list-files.js';
 import type { FileObject } from '../files/read-objects.js';
-import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { forEachShoot, isInNamespace, readShootFiles, severalShoots, type ShootAnswer, shootBlocks } from '../shoots/each-shoot.js';
-import { changeOf, lostFeatureBlocks, type PoolChange, type ShootChange } from '../shoots/lost-features.js';
+import { hasNote, impactBlocks, isUntouched } from '../shoots/impact-blocks.js';
+import { changeOf, type ShootChange } from '../shoots/lost-features.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import { assumedVersions, chooseShoot, earlierShoot, titleOf, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 import { identityOf, nameOf } from '../validation/identity.js';
@@ -47,7 +46,7 @@ export async function execute(call: Call): Promise<number> {
   if (shoots !== undefined) return printAll(call, await forEachShoot(call, shoots, impactOf), removed);
   if (areFolders && removed.length > 0) writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
   const impact = await impactOf(call, only!);
-  print(call, { data: impact, blocks: ({ isWide }) => blocksOf(impact, isWide) });
+  print(call, { data: impact, blocks: ({ isWide }) => impactBlocks(impact, isWide) });
   return impact.allowed ? 0 : 1;
 }
 
@@ -56,9 +55,6 @@ function maySame({ value: one }: FileObject, { value: other }: FileObject): bool
   const [a, b] = [identityOf(one), identityOf(other)];
   return a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '');
 }
-
-const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
-  allowed && pools.every((pool) => pool.fate === 'untouched' && reasonOf(pool, brief) === '');
 
 function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], removed: readonly string[]): number {
   const titles = (holds: (impact: ShootChange | undefined) => boolean): readonly string[] =>
@@ -91,7 +87,7 @@ function printAll(call: Call, answers: readonly ShootAnswer<ShootChange>[], remo
       shoots: answers.map(({ data, answer, error }) => ({ ...data, allowed: false, ...answer, error })),
       removed,
     },
-    blocks: ({ isWide }) => [...shown.flatMap((each) => shootBlocks(each, (impact) => blocksOf(impact, isWide))), summary.flat()],
+    blocks: ({ isWide }) => [...shown.flatMap((each) => shootBlocks(each, (impact) => impactBlocks(impact, isWide))), summary.flat()],
   });
   return refused.length === 0 ? 0 : 1;
 }
@@ -135,78 +131,3 @@ async function fromServer(call: Call, file: FileObject, options: JudgeShootOptio
   // The server's verdict counts; only what --strict asks for is added.
   return changeOf(review, [...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
 }
-
-function blocksOf({ pools, errors }: ShootChange, isWide: boolean): readonly Block[] {
-  const concernsAll = errors.length > pools.flatMap(({ blockedBy }) => blockedBy).length;
-  const rows = pools.map((pool) => [
-    pool.pool,
-    pool.fate,
-    String(pool.drains),
-    String(pool.blockedBy.length === 0 && !concernsAll),
-    reasonOf(pool, isWide ? detailed : brief),
-  ]);
-  const impact = table(['NAME', 'FATE', 'DRAINS', 'ALLOWED', 'BECAUSE'], rows);
-  const open = pools.flatMap(({ pool, providerDecides = [] }) => providerDecides.map((path) => `  pool ${pool}: ${path}`));
-  const reasons = errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`);
-  const shrinking = pools.flatMap(({ pool, shrinks = [], notes = [] }) =>
-    shrinks.filter((path) => !notes.some((note) => note.path === path)).map((path) => `  pool ${pool}: ${path}`),
-  );
-  // A misspelt field reads as absent, so the table would show effects that the author never meant.
-  if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) return section('The change is not allowed:', reasons);
-  return [
-    impact,
-    ...section('Warning:', noteLines(pools, warningsOf)),
-    ...lostFeatureBlocks(pools),
-    ...section('Machines that no longer fit these settings are deleted, in in-place pools too:', shrinking),
-    ...section(
-      'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
-      open,
-    ),
-    ...section('Other changes:', noteLines(pools, otherChangesOf)),
-    ...section('The change is not allowed:', reasons),
-  ];
-}
-
-type Line = Pick<ImpactNote, 'path' | 'detail'>;
-
-const hasNote = ({ notes = [] }: PoolChange, code: ImpactNote['code']): boolean => notes.some((note) => note.code === code);
-
-const isWarning = ({ code }: ImpactNote): boolean => code !== 'other' && code !== 'unknown';
-
-const warningsOf = ({ notes = [] }: PoolChange): readonly Line[] => notes.filter(isWarning);
-
-const otherChangesOf = ({ atOnce, unreached, notes = [] }: PoolChange): readonly Line[] => [
-  ...atOnce.map(({ path }) => ({ path, detail: 'the kubelets restart without a drain' })),
-  ...unreached.map(({ path }) => ({ path, detail: 'is applied to new machines only' })),
-  ...notes.filter((note) => !isWarning(note)),
-];
-
-/** What several pools share is printed once. */
-function noteLines(pools: readonly PoolChange[], linesOf: (pool: PoolChange) => readonly Line[]): readonly string[] {
-  const all = pools.flatMap((pool) => linesOf(pool).map(({ path, detail }) => ({ name: pool.pool, text: `${path}: ${detail}` })));
-  return [...groupBy(all, ({ text }) => text)].map(
-    ([text, shared]) => `  ${shared.length === 1 ? 'pool' : 'pools'} ${shared.map(({ name }) => name).join(', ')}: ${text}`,
-  );
-}
-
-function reasonOf(pool: PoolChange, show: (trigger: Trigger) => string): string {
-  const { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures } = pool;
-  if (error !== undefined) return `${error.detail} (${error.code})`;
-  const reasons = [
-    ...triggers.map(show),
-    ...atOnce.map((trigger) => `${show(trigger)} at once`),
-    hasNote(pool, 'neverFinishes') && 'the update never finishes',
-    hasNote(pool, 'evictsPods') && 'a taint evicts pods',
-    lostFeatures && 'declared features are lost',
-    shrinks && 'machines may be deleted',
-    providerDecides && 'the provider extension decides',
-    blockedBy.some(({ rule }) => rule.startsWith('V-PROV-')) && 'the provider extension refuses',
-    hasNote(pool, 'unknown') && 'effect not known',
-  ].filter(Boolean);
-  if (reasons.length === 0 && otherChangesOf(pool).length > 0) return 'other changes';
-  return [...new Set(reasons)].join(', ');
-}
-
-const brief = ({ item }: Trigger): string => item;
-
-const detailed = ({ item, before = '<unset>', after = '<unset>' }: Trigger): string => `${item} ${before} to ${after}`;

@@ -6,6 +6,7 @@ import type { FileObject } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
+import { grouped } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 import { forEachShoot, readShootFiles, severalShoots, shootBlocks } from '../shoots/each-shoot.js';
 import { profileReference, readProfiles } from '../shoots/profiles.js';
@@ -37,7 +38,7 @@ export async function execute(call: Call): Promise<number> {
   const answers = await forEachShoot(call, shoots, fromFile);
   print(call, {
     data: { shoots: answers.map(({ data, answer, error }) => ({ ...data, versions: answer?.versions, error })) },
-    blocks: () => answers.flatMap((each) => shootBlocks(each, blocksOf)),
+    blocks: ({ isWide }) => answers.flatMap((each) => shootBlocks(each, (forecast) => blocksOf(forecast, isWide))),
   });
   return answers.some(({ error }) => error !== undefined) ? 1 : 0;
 }
@@ -48,7 +49,10 @@ interface Forecast {
 }
 
 function printOne(call: Call, forecast: Forecast): number {
-  print(call, { data: { shoot: forecast.shoot.metadata?.name, versions: forecast.versions }, blocks: () => blocksOf(forecast) });
+  print(call, {
+    data: { shoot: forecast.shoot.metadata?.name, versions: forecast.versions },
+    blocks: ({ isWide }) => blocksOf(forecast, isWide),
+  });
   return 0;
 }
 
@@ -94,8 +98,8 @@ function when(window: MaintenanceUpdate['window'], { spec }: Shoot): string {
       .join(':') ?? '+00:00';
   const ahead = -Date.parse(`1970-01-01T00:00:00${offset}`);
   const [begin = '', end = ''] = [window.begin, window.end].map((time) => new Date(Date.parse(time) + ahead).toISOString());
-  const [from, zone] = [`${begin.slice(0, 10)} ${begin.slice(11, 16)}`, ahead === 0 ? 'UTC' : `UTC${offset}`];
-  return begin.slice(11) === end.slice(11) ? `within a day of ${from} ${zone}` : `${from} to ${end.slice(11, 16)} ${zone}`;
+  const inOffset = (time: string): string => time.slice(0, 19) + (ahead === 0 ? 'Z' : offset);
+  return begin.slice(11) === end.slice(11) ? `within a day of ${inOffset(begin)}` : `${inOffset(begin)} to ${inOffset(end)}`;
 }
 
 /** Each with the version that it starts from. */
@@ -104,18 +108,32 @@ function updatesOf({ version, next, later = [] }: MaintainedVersion): readonly (
   return all.map((update, index) => ({ ...update, from: all.slice(0, index).findLast(({ to }) => to !== undefined)?.to ?? version }));
 }
 
-function blocksOf({ versions: all, shoot }: Forecast): readonly Block[] {
+/** The updates of each maintenance window, the earliest first. */
+function windowBlocks(versions: readonly MaintainedVersion[], shoot: Shoot): readonly Block[] {
+  const updates = versions.flatMap((each) => {
+    const subject = `${each.pool === undefined ? 'control plane' : `pool ${each.pool}`}: ${each.image ?? 'kubernetes'}`;
+    return updatesOf(each).map(({ from, to = '<none>', window }) => ({ window, line: `  ${subject} ${from} -> ${to}` }));
+  });
+  const inOrder = updates.toSorted((a, b) => Date.parse(a.window.begin) - Date.parse(b.window.begin));
+  return grouped(inOrder, ({ window }) => when(window, shoot)).map((same) => [
+    `Maintenance ${when(same[0].window, shoot)}:`,
+    ...same.map(({ line }) => line),
+  ]);
+}
+
+function blocksOf({ versions: all, shoot }: Forecast, isWide: boolean): readonly Block[] {
+  const ifWide = (cell: string): readonly string[] => (isWide ? [cell] : []);
   const [versions, open] = [all.filter(({ version }) => version !== ''), all.filter(({ version }) => version === '')];
   const rows = versions.flatMap((each) => {
     const { pool = '(control plane)', image = 'kubernetes', version, next, unreachable } = each;
     if (next === undefined)
-      return [[pool, image, version, '', '', unreachable ? 'no version can be reached in place' : 'no update is due']];
+      return [[pool, image, version, '', ...ifWide(''), unreachable ? 'no version can be reached in place' : 'no update is due']];
     return updatesOf(each).map(({ from, to = '', window, reason, drains }) => [
       pool,
       image,
       from,
       to,
-      when(window, shoot),
+      ...ifWide(when(window, shoot)),
       `${reasons[reason]}${drains ? '; drains the nodes' : ''}`,
     ]);
   });
@@ -131,7 +149,8 @@ function blocksOf({ versions: all, shoot }: Forecast): readonly Block[] {
     ({ pool, unreachable }) => unreachable?.reasons.map(({ detail, rule }) => `  ${pool}: ${detail} (${rule})`) ?? [],
   );
   return [
-    table(['POOL', 'COMPONENT', 'VERSION', 'NEXT', 'WHEN', 'BECAUSE'], rows),
+    table(['POOL', 'COMPONENT', 'VERSION', 'NEXT', ...ifWide('WHEN'), 'BECAUSE'], rows),
+    ...(isWide ? [] : windowBlocks(versions, shoot)),
     ...section('Maintenance will fail for these versions. Ask for a successor in the CloudProfile, or move the pool yourself:', [
       ...new Set(stuck),
     ]),

@@ -140,7 +140,7 @@ async function requireRollable(call: Call, cluster: Cluster, pool: string, plan:
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
   if (plan.maxUnavailable === 0 && plan.nodes.some(({ state }) => state === 'waiting'))
-    throw usage('the limit is 0, so no node could ever start', 'pass --max-unavailable 1 or more');
+    throw usage('maxUnavailable is 0, so no node could ever start', 'pass --max-unavailable 1 or more');
 }
 
 const usage = (detail: string, help: string): Problem => new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
@@ -242,7 +242,7 @@ function helpFor(blocker: Blocker, advice: Advice): string {
   const helps: Readonly<Record<string, string>> = {
     POOL_SEEMS_AUTOMATIC:
       "check the pool's updateStrategy; if it is manual, stop selecting by hand and try again 10 minutes after the last update",
-    RECORD_UNREADABLE: `upgrade kubectl-inplace, or stop all conductors and remove the annotation from the Lease ${namespace}/${name}`,
+    RECORD_UNREADABLE: `upgrade kubectl-inplace, or stop every roll and remove the annotation from the Lease ${namespace}/${name}`,
   };
   return helps[blocker.code] ?? afterwards;
 }

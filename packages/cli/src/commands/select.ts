@@ -82,5 +82,5 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
     }
   }
   if (loaded.pools.some(isUnclear) && names.size > 1)
-    writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; roll keeps to a limit`);
+    writeLine(call.stderr, `warning: all ${names.size} nodes are drained at the same time; roll keeps to maxUnavailable`);
 }

@@ -7,7 +7,7 @@ import { createLiveView, heightOf } from '../output/live-view.js';
 import { dataOf, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
-import { statusBlocks } from '../output/status-tables.js';
+import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
 import { textOf } from '../output/text.js';
 import { wayBackBlocks } from '../output/way-back.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
@@ -53,12 +53,12 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: str
   const loaded = isOnlyOther ? { ...all, pools: [] } : narrowPools(all, call.names?.[0]);
   const pools = reportPools(call, loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
-  // A view that is redrawn cuts its lines to the terminal.
+  // A view that is redrawn drops the lines that do not fit the terminal.
   const waysBack = call.flags.watch && call.stdout.isTTY ? [] : pools.flatMap(wayBackBlocks);
   return {
     data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
-    blocks: ({ isWide }) => [...withOthers(isWide ? statusBlocks(pools, true) : fittingBlocks(call, pools)), ...waysBack],
-    html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(statusBlocks(pools, true)), context),
+    blocks: ({ isWide }) => [...withOthers(isWide ? wideStatusBlocks(pools) : fittingBlocks(call, pools)), ...waysBack],
+    html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
 }
@@ -70,8 +70,8 @@ function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]):
   const width = stdout.columns || 80;
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
   if (isLarge && (stdout.isTTY || flags.watch)) return [...summaryBlocks(pools, width), ['Use -o wide to list every node.']];
-  const tables = statusBlocks(pools, false);
-  if (!stdout.isTTY || !flags.watch) return tables;
+  if (!stdout.isTTY || !flags.watch) return statusBlocks(pools);
+  const tables = statusBlocks(pools, width);
   const lines = textOf(tables).trimEnd().split('\n');
   return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools, width);
 }

@@ -20,7 +20,7 @@ export function refuseCommands(policy: PoolPolicy, where: string): void {
   if (commands.length === 0) return;
   throw new Problem('POLICY_INVALID', {
     where,
-    detail: `a conductor that runs as a Deployment runs no commands (${titlesOf(commands)})`,
+    detail: `as a Deployment, roll runs no commands (${titlesOf(commands)})`,
     help: 'use a url instead, or run kubectl inplace roll in a terminal or pipeline, without --probe-port',
   });
 }

@@ -67,7 +67,7 @@ export async function withEvents<T>(call: Call, { target, options }: Cluster, wo
   if (refused.length > 0)
     writeLine(
       call.stderr,
-      `warning: may not record Events in ${refused.join(' and ')}; generate and apply the conductor's manifests again`,
+      `warning: may not record Events in ${refused.join(' and ')}; generate and apply the manifests of this Deployment again`,
     );
   const recorder = createEventRecorder({ client: target, reportingController: 'inplace.gardener.cloud/conductor' });
   const record: EventRecorder['record'] = (event) => {

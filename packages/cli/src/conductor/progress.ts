@@ -1,14 +1,13 @@
-import { durationText, groupBy } from '@gardener-inplace/api/helpers';
+import { durationText, groupBy, listed } from '@gardener-inplace/api/helpers';
 import type { Blocker, ConductorNode, ConductorPlan, RolloutForecast } from '@gardener-inplace/rollout';
 import { timeText } from '@gardener-inplace/rollout/policy';
-import { wrap } from '../help/help.js';
 import { type Advice, detailOf } from '../output/advice.js';
-import { outsideCommands } from '../output/advised-commands.js';
 import { table } from '../output/block.js';
 import { progressBar } from '../output/live-view.js';
 import { shorten } from '../output/sanitize.js';
-import { counted } from '../output/summarize.js';
+import { counted, grouped } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
+import { wrapLines } from '../output/wrap.js';
 
 export interface Progress {
   readonly pool: string;
@@ -21,13 +20,13 @@ export interface Progress {
 
 const doneOf = (nodes: readonly ConductorNode[]): number => nodes.filter(({ state }) => state === 'done').length;
 
-/** @example '3 of 12 nodes up to date, 2 away (limit 2), 1 failed' */
+/** @example '3 of 12 nodes up to date, 2 unavailable (maxUnavailable 2), 1 failed' */
 export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
   const failed = nodes.filter(({ state }) => state === 'failed').length;
   const [held = 0, aside = 0] = ['HELD', 'SET_ASIDE'].map((code) => nodes.filter(({ blocker }) => blocker?.code === code).length);
   return [
     `${doneOf(nodes)} of ${counted(nodes.length, 'node')} up to date`,
-    `${nodes.filter(({ isAway }) => isAway).length} away (limit ${maxUnavailable})`,
+    `${nodes.filter(({ isAway }) => isAway).length} unavailable (maxUnavailable ${maxUnavailable})`,
     ...(failed > 0 ? [`${failed} failed`] : []),
     ...(held > 0 ? [`${held} held`] : []),
     ...(aside > 0 ? [`${aside} set aside`] : []),
@@ -39,7 +38,7 @@ export function expectedEnd({ forecast, now, timeZone }: Progress): readonly str
   if (forecast?.endsAt === undefined) return [];
   const end = Math.max(Date.parse(forecast.endsAt), Date.parse(now));
   const except = forecast.left.length === 0 ? '' : `, excluding ${counted(forecast.left.length, 'node')}`;
-  const toTheMinute = timeText(new Date(end), timeZone).replace(/(?<=T\d\d:\d\d):[\d.]+/, '');
+  const toTheMinute = timeText(new Date(end), timeZone).replace(/(?<=T\d\d:\d\d):[\d.]+/, ':00');
   return [`expected end ${toTheMinute} (in ${durationText(end - Date.parse(now))})${except}`];
 }
 
@@ -70,19 +69,40 @@ export function progressView(progress: Progress, height: number, width: number):
     countsOf(plan),
     ...(zones.length > 1 ? [`zones: ${zones.sort().join(', ')}`] : []),
     ...expectedEnd(progress),
-    ...(wait === undefined ? [] : wrap(wait, Math.max(20, width), outsideCommands)),
+    ...(wait === undefined ? [] : wrapLines([wait], width)),
   ];
   const rank = ({ state, isAway }: ConductorNode): number => (state === 'failed' ? 0 : isAway ? 1 : 2);
   const notable = plan.nodes.filter((node) => node.isAway || skipOf(node, advice) !== undefined).sort((a, b) => rank(a) - rank(b));
-  const shown = notable.slice(0, Math.max(0, height - head.length - 3));
-  const rows = shown.map((node) => rowOf(node, progress));
-  const more = notable.length > shown.length ? `and ${notable.length - shown.length} more; see ${advice.commands.status(pool)}\n` : '';
-  return textOf([head, ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : [])]) + more;
+  // An empty line, the titles, and the line that counts the rest.
+  const room = height - head.length - 3;
+  const reasons = reasonLines(notable, advice, Math.max(1, room - 1 - Math.min(notable.length, room / 2)), width);
+  const roomForRows = reasons.length === 0 ? room : room - reasons.length - 1;
+  const rows = notable.slice(0, Math.max(0, roomForRows)).map((node) => rowOf(node, progress));
+  const more = notable.length > rows.length ? `and ${notable.length - rows.length} more; see ${advice.commands.status(pool)}\n` : '';
+  const below = reasons.length === 0 ? '' : `\n${textOf([reasons])}`;
+  return textOf([head, ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : [])]) + more + below;
 }
 
-function rowOf(node: ConductorNode, { plan, now, advice }: Progress): readonly string[] {
+/** Each reason once, with its nodes: the first, and as many others as fit. */
+function reasonLines(nodes: readonly ConductorNode[], advice: Advice, height: number, width: number): readonly string[] {
+  const skippedFor = ({ state, blocker }: ConductorNode): Blocker | undefined => (state === 'waiting' ? blocker : undefined);
+  const causeOf = (node: ConductorNode): string => skippedFor(node)?.cause ?? node.detail ?? '';
+  const explained = nodes.filter((node) => causeOf(node) !== '');
+  const lines: string[] = [];
+  for (const same of grouped(explained, causeOf)) {
+    const names = same.map(({ name }) => name);
+    const blocker = skippedFor(same[0]);
+    const sentence = blocker === undefined ? shorten(causeOf(same[0])) : detailOf(blocker, advice, names);
+    const next = wrapLines([`${listed(names, 3)}: ${sentence}`], width);
+    if (lines.length > 0 && lines.length + next.length > height) break;
+    lines.push(...next);
+  }
+  return lines;
+}
+
+function rowOf(node: ConductorNode, { plan, now }: Progress): readonly string[] {
   const slot = plan.record?.slots.find((each) => each.node === node.name);
   const origin = slot?.foreignRound === undefined ? '-' : 'selected by someone else';
   const age = slot === undefined ? '-' : durationText(Date.parse(now) - Date.parse(slot.startedAt));
-  return [node.name, node.state, age, skipOf(node, advice) ?? shorten(node.detail ?? (slot?.isCanary ? 'canary' : origin))];
+  return [node.name, node.state, age, slot?.isCanary ? 'canary' : origin];
 }

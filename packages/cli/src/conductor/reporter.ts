@@ -12,6 +12,7 @@ import type {
 import { forecastConductor } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
+import { withWholeSeconds } from '../output/block.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
@@ -79,10 +80,10 @@ export class Reporter {
       this.running.delete(name);
       this.log(`node/${name} uncordoned${suffix}`);
     } else if (purpose === 'close') {
-      this.log(`node/${name} closed to new pods${suffix}, so that its jobs can finish`);
+      this.log(`node/${name} tainted NoSchedule${suffix}, so that its jobs can finish`);
     } else if (purpose === 'open') {
       // The cordon takes over from the taint when the drain begins.
-      if (!this.running.has(name)) this.log(`node/${name} opened to new pods${suffix}`);
+      if (!this.running.has(name)) this.log(`node/${name} untainted${suffix}`);
     } else if (purpose === 'remove-stray-selection') {
       this.log(`node/${name} unselected${suffix}: it is not a candidate, and would be drained as soon as the next rollout begins`);
     }
@@ -105,7 +106,7 @@ export class Reporter {
     // A failure has a line of its own, and so has a stop. The cause may be worded anew in each plan.
     const need = plan.state === 'stopped' || plan.poolStatus.counts.failed > 0 ? undefined : plan.poolStatus.needsPerson;
     if (this.isNew('need', need?.code) && need) {
-      this.log(`pool ${snapshot.pool} needs a person (${need.code}): ${shorten(need.cause)}`);
+      this.log(`pool ${snapshot.pool} needs manual action (${need.code}): ${shorten(need.cause)}`);
       const wayBack = wayBackText(this.pool, plan.poolStatus, advice.commands);
       for (const line of wayBack.flatMap((block) => [...block, ''])) this.view.log(line);
     }
@@ -171,7 +172,7 @@ export class Reporter {
   }
 
   private log(line: string): void {
-    this.view.log(`${nowOf(this.call).slice(0, 19)}Z ${line}`);
+    this.view.log(withWholeSeconds(`${nowOf(this.call)} ${line}`));
   }
 }
 

@@ -1,12 +1,20 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
+import { cluster } from '../command-groups/flag-sets.js';
 import { type Command, flagAbout } from '../command-line/command.js';
-import { flagText } from '../command-line/flags.js';
+import { type FlagName, flagText } from '../command-line/flags.js';
+import { textWidth, wrap } from '../output/wrap.js';
+
+/** The overview begins with the first example of each. */
+const firstCommands = ['status', 'explain', 'drain-check', 'retry'];
 
 /** What the program offers, one line a command, in groups. */
 export function overview(commands: readonly Command[]): string {
   const width = Math.max(...commands.map(({ name }) => name.length));
   return [
     'kubectl inplace: check, follow and control in-place node updates',
+    '',
+    'examples:',
+    ...commands.filter(({ name }) => firstCommands.includes(name)).map(({ example }) => `  ${example.split('\n')[0]}`),
     '',
     'usage: kubectl inplace [FLAGS] COMMAND [ARGUMENTS] [FLAGS]',
     ...groupedList(
@@ -27,41 +35,50 @@ export const groupedList = (
   line: (command: Command) => string,
 ): readonly string[] => [...groupBy(commands, ({ group }) => group)].flatMap(([title, rows]) => ['', ...heading(title), ...rows.map(line)]);
 
-/** The summary as a sentence, and the paragraphs that follow it. */
-export const description = ({ summary, about = [] }: Command, width: number): readonly string[] => [
-  `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`,
-  ...about.flatMap((paragraph) => ['', ...wrap(paragraph, width)]),
-];
+export const summarySentence = ({ summary }: Command): string => `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`;
+
+/** An empty line comes before each paragraph. */
+export const paragraphs = ({ about = [] }: Command, width: number): readonly string[] =>
+  about.flatMap((paragraph) => ['', ...wrap(paragraph, width)]);
+
+/** A long example continues after a backslash, so that it can be pasted. The width leaves room for that, and for two indents. */
+export const exampleLines = ({ example }: Command): readonly string[] =>
+  example.split('\n').flatMap((line) => {
+    const parts = wrap(line, textWidth - 6, / (?=-)/);
+    return parts.join(' \\\n  ').split('\n');
+  });
 
 export const usageLine = ({ name, positionals }: Command): string =>
   ['kubectl inplace', name, ...(positionals === undefined ? [] : [positionals]), '[FLAGS]'].join(' ');
 
 /** Everything about one command. */
 export function commandHelp(command: Command): string {
-  const { example, exitCodes } = command;
-  const names = [...command.flags, 'help' as const];
-  const width = Math.max(...names.map((name) => flagText(name, command).length));
+  const { flags, exitCodes = {} } = command;
+  // Where a command connects to no cluster, -n is a flag of its own.
+  const connection: readonly FlagName[] = flags.includes('kubeconfig') ? cluster.filter((name) => flags.includes(name)) : [];
+  const own = [...flags.filter((name) => !connection.includes(name)), 'help' as const];
+  const codes = Object.entries(exitCodes).map(([code, meaning]) => `exit code ${code}: ${meaning}`);
   return [
-    ...description(command, 100),
+    summarySentence(command),
+    '',
+    'examples:',
+    ...exampleLines(command).map((line) => `  ${line}`),
+    ...paragraphs(command, textWidth),
     '',
     `usage: ${usageLine(command)}`,
-    '',
-    ...names.map((name) => `  ${flagText(name, command).padEnd(width)}  ${flagAbout(command, name)}`),
-    '',
-    'example:',
-    ...example.split('\n').map((line) => `  ${line}`),
-    ...(exitCodes === undefined ? [] : ['', ...Object.entries(exitCodes).map(([code, meaning]) => `exit code ${code}: ${meaning}`)]),
+    ...flagSection('flags:', own, command),
+    ...flagSection('connection flags:', connection, command),
+    ...(codes.length === 0 ? [] : ['', ...codes]),
     '',
   ].join('\n');
 }
 
-/** Breaks text into lines, preferably of at most `width` characters, at the separator. */
-export function wrap(text: string, width: number, separator: string | RegExp = ' '): readonly string[] {
-  const lines: string[] = [];
-  for (const word of text.split(separator)) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < width) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
+function flagSection(title: string, names: readonly FlagName[], command: Command): readonly string[] {
+  if (names.length === 0) return [];
+  const width = Math.max(...names.map((name) => flagText(name, command).length));
+  const lines = names.flatMap((name) => {
+    const about = wrap(flagAbout(command, name), textWidth - width - 4);
+    return about.map((line, index) => `  ${(index === 0 ? flagText(name, command) : '').padEnd(width)}  ${line}`);
+  });
+  return ['', title, ...lines];
 }

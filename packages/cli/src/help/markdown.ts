@@ -1,7 +1,8 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { type Command, flagAbout } from '../command-line/command.js';
 import { flagText } from '../command-line/flags.js';
-import { description, groupedList, usageLine, wrap } from './help.js';
+import { wrap } from '../output/wrap.js';
+import { exampleLines, groupedList, paragraphs, summarySentence, usageLine } from './help.js';
 
 /** The whole help as one Markdown page. */
 export function markdownHelp(commands: readonly Command[]): string {
@@ -47,11 +48,12 @@ const section = (command: Command, shared: ReadonlyMap<string, string>): readonl
   '',
   `## ${command.name}`,
   '',
-  ...description(command, width),
+  summarySentence(command),
   '',
   '```sh',
-  ...command.example.split('\n').map((line) => wrap(line, width, / (?=--)/).join(' \\\n  ')),
+  ...exampleLines(command),
   '```',
+  ...paragraphs(command, width),
   '',
   `Usage: \`${usageLine(command)}\``,
   ...(command.flags.length === 0 ? [] : ['']),

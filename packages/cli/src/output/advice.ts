@@ -92,8 +92,8 @@ const helps = new Map<string, (help: string, advice: Advice) => string>([
     'ACCESS_MISSING',
     (_, { commands, pool }) =>
       pool.kind === 'inplacepool'
-        ? "grant this right, or install the agent's roles again"
-        : `grant this right; to print the roles, run ${commands.agentRoles(pool.name)}`,
+        ? "grant this RBAC permission, or install the agent's roles again"
+        : `grant this RBAC permission; to print the roles, run ${commands.agentRoles(pool.name)}`,
   ],
 ]);
 

@@ -72,7 +72,4 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
   };
 }
 
-/** Where a sentence may be wrapped: not within a command, which ends with a comma, a semicolon or the sentence. */
-export const outsideCommands = /(?<!\bkubectl[^;,]*) /;
-
 export type Commands = ReturnType<typeof commandsFor>;

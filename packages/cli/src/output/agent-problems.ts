@@ -1,6 +1,6 @@
 import { listed } from '@gardener-inplace/api/helpers';
 import type { AgentProblem, NodeReport } from '@gardener-inplace/rollout';
-import { grouped } from './summarize.js';
+import { atMost, grouped } from './summarize.js';
 
 export const problemText = ({ code, place, detail, help }: AgentProblem): string =>
   `${place ? `${place}: ` : ''}${detail} (${code}); ${help}`;
@@ -11,5 +11,5 @@ export function agentWarnings(nodes: readonly NodeReport[], limit = Infinity): r
   const lines = grouped(reported, ({ text }) => text).map(
     (same) => `warning: agent on ${listed(same.map(({ node }) => node))}: ${same[0].text}`,
   );
-  return lines.length <= limit ? lines : [...lines.slice(0, limit), `and ${lines.length - limit} more; use -o wide to list them all`];
+  return atMost(lines, limit);
 }

@@ -16,9 +16,17 @@ export const section = (title: string, lines: readonly string[]): readonly Block
 
 export const isTable = (block: Block): block is Table => 'titles' in block;
 
+/** Only a time that is a word of its own, because one in quotes or in a path must stay as it was typed. */
+const fractionOfTime = /(?<=(?:^|[ (])\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)\.\d+(?=(?:Z|[+-]\d\d:\d\d)[.,;:)]*(?: |$))/g;
+
+/** Objects store times with any precision. Text shows them all to the second, as kubectl does. */
+export const withWholeSeconds = (text: string): string => text.replaceAll(fractionOfTime, '');
+
+const shown = (text: string): string => withWholeSeconds(sanitize(text));
+
 /** Lines as they are shown. */
-export const shownLines = (lines: readonly string[]): string => lines.map((line) => `${sanitize(line)}\n`).join('');
+export const shownLines = (lines: readonly string[]): string => lines.map((line) => `${shown(line)}\n`).join('');
 
 /** Cells as they are shown. */
 export const shownRows = ({ rows }: Table): readonly (readonly string[])[] =>
-  rows.map((row) => row.map((cell) => (cell === '' ? '<none>' : sanitize(String(cell)))));
+  rows.map((row) => row.map((cell) => (cell === '' ? '<none>' : shown(String(cell)))));

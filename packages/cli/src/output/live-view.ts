@@ -17,9 +17,12 @@ const csi = '\u001B[';
 /** Every write leaves the terminal in its normal mode, so nothing has to be restored when the process is killed. */
 export function createLiveView(output: Output): LiveView {
   let shown: readonly string[] = [];
-  const erase = (): string => (shown.length === 0 ? '' : `${csi}${shown.length}F${csi}J`);
-  // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know about.
-  const draw = (lines: readonly string[]): string => `${csi}?7l${joined(lines)}${csi}?7h`;
+  const erase = (): string => (shown.length === 0 ? '' : `${csi}${rowsOf(shown, output)}F${csi}J`);
+  // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know about. Only commands may be longer.
+  const draw = (lines: readonly string[]): string => {
+    const drawn = lines.map((line) => (line.length > widthOf(output) ? `${csi}?7h${line}${csi}?7l` : line));
+    return `${csi}?7l${joined(drawn)}${csi}?7h`;
+  };
   return {
     update(text) {
       const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(sanitize);
@@ -38,11 +41,23 @@ export function createLiveView(output: Output): LiveView {
 
 const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
+const widthOf = ({ columns }: Output): number => columns || 80;
+
+const rowsOf = (lines: readonly string[], output: Output): number =>
+  lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / widthOf(output))), 0);
+
+/** The terminal wraps such a line, so that it is copied in one piece. Its rows can be counted only if it is ASCII. */
+const hasCommand = (line: string): boolean => line.includes('kubectl ') && /^[ -~]*$/.test(line);
+
 /** The cursor cannot return to lines that have scrolled off the screen. */
 function clipped(lines: readonly string[], output: Output): readonly string[] {
-  const [height, width] = [heightOf(output), output.columns || 80];
-  const visible = lines.length <= height ? lines : [...lines.slice(0, height - 1), `… ${lines.length - height + 1} more lines`];
-  return visible.map((line) => (line.length <= width ? line : `${line.slice(0, width - 1)}…`));
+  const height = heightOf(output);
+  const width = widthOf(output);
+  const cut = (line: string): string => (line.length <= width || hasCommand(line) ? line : `${line.slice(0, width - 1)}…`);
+  const visible = lines.slice(0, height + 1).map(cut);
+  if (rowsOf(visible, output) <= height) return visible;
+  while (rowsOf(visible, output) >= height) visible.pop();
+  return [...visible, cut(`… ${lines.length - visible.length} more lines`)];
 }
 
 /** @example progressBar(1, 4) // '[#####---------------]' */

@@ -5,6 +5,7 @@ import { adviceFor } from '../pools/pool-advice.js';
 import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
 import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
 import { shorten } from './sanitize.js';
+import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 
 const urgencyOf = (warning: PoolWarning): number => (isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS'));
 
@@ -27,21 +28,24 @@ export const reasonOf = ({ blocker, waitsFor }: NodeReport): string => blocker.s
 
 export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
 
-/** A wait ends by itself only while the pool's program runs, and may not in a pool that needs a person. */
+/** A wait ends by itself only while the pool's program runs, and may not in a pool that needs manual action. */
 function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { commands, pool }: Advice): string | undefined {
   if (absence !== undefined) return `but ${absence.summary}`;
-  if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs a person';
+  if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs manual action';
   if (doubt?.isStale) return 'provided that a controller runs';
   if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
   return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
 }
 
-/** Why the pool needs a person, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure. */
+/** A wait that needs manual action has lasted too long. */
+export const adviceForNeed = (advice: Advice): Advice => ({ ...advice, wait: 'find out why this does not end' });
+
+/** Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure. */
 export function needLines({ report: { poolStatus }, advice }: ReportedPool, shown: readonly NodeReport[] = []): readonly string[] {
   const { needsPerson: need } = poolStatus;
   if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  const sentence = sentenceOf(need, { ...advice, wait: 'find out why this does not end' });
-  return [`needs a person (${need.code}): ${shortSentence(sentence, need)}`];
+  const sentence = sentenceOf(need, adviceForNeed(advice));
+  return [`needs manual action (${need.code}): ${shortSentence(sentence, need)}`];
 }
 
 /** The same for several pools, each by its name. */
@@ -74,24 +78,38 @@ export const dataOf = (reported: ReportedPool): object => {
 };
 
 /** The lines of `explain` about the limit, for a pool whose report has a budget. */
-export function limitLines(
-  { budget, leader, selection, nodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>,
-  limit: number | string,
-) {
+export function limitLines({ budget, leader, nodes }: ReportedPool['report'] & Pick<PoolReport, 'budget'>, limit: number | string) {
   const { selected, down } = budget;
   // A failed node keeps its slot.
   const failed = Math.min(selected, nodes.filter(({ phase, waitsFor }) => phase === 'Failed' && waitsFor !== 'SET_ASIDE').length);
   const parts = [`${selected - failed} selected`, ...(failed > 0 ? [`${failed} failed`] : []), `${down} down`];
+  const unavailable = selected + down === 0 ? '0' : `${selected + down} (${parts.join(', ')})`;
   return [
     ...(leader === undefined || leader === 'nobody' ? [] : [`led by ${leader}`]),
-    `limit: ${limit === '' ? 'none' : limit}; unavailable: ${selected + down} (${parts.join(', ')})`,
-    `selection: ${selection ?? 'in progress'}`,
+    `limit: ${limit === '' ? 'none' : limit}; unavailable: ${unavailable}`,
   ];
 }
 
 /** `target v1.34.3`, if the pool names one. */
 export const targetPhrases = (pool: ReportedPool | undefined): readonly string[] =>
   pool?.target ? [`target ${shorten(pool.target)}`] : [];
+
+/** The versions of a pool in one line. In Gardener's pools, the version of the operating system says which kernel runs. */
+export function statusVersions(pool: ReportedPool): string {
+  const kernels = pool.target === undefined ? undefined : kernelsText(pool.report.nodes);
+  const versions = versionPhrases((part) => poolVersionText(pool, part));
+  return [...targetPhrases(pool), ...versions, ...(kernels === undefined ? [] : [`kernel ${kernels}`])].join('; ');
+}
+
+/** InPlacePools have no namespace. */
+export const spansNamespaces = (pools: readonly ReportedPool[]): boolean =>
+  new Set(pools.flatMap(({ namespace }) => namespace || [])).size > 1;
+
+/** Names each of these pools, with its namespace if there are several. */
+export function poolTitles(pools: readonly ReportedPool[]): (pool: ReportedPool) => string {
+  const isMixed = spansNamespaces(pools);
+  return ({ namespace, pool }) => (isMixed && namespace ? `${namespace}/${pool}` : pool);
+}
 
 /** The stored result of each check. */
 export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonly string[] =>

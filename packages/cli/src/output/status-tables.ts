@@ -1,130 +1,119 @@
-import { listed } from '@gardener-inplace/api/helpers';
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { shortSentence } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
-import { type Block, table } from './block.js';
-import { needLines, reasonOf, stateOf, waitLines } from './pool-report.js';
+import { type Block, type Table, table } from './block.js';
+import { needLines, poolTitles, reasonOf, spansNamespaces, stateOf, statusVersions, waitLines } from './pool-report.js';
+import { isRequest, requestLines, warningLines } from './pool-warnings.js';
+import { reasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
-import { grouped } from './summarize.js';
 import { kernelsText, poolVersionText, unknown } from './versions.js';
+import { wrapLines } from './wrap.js';
 
-/** One line per pool, then one line per node. Namespaces are shown if there are several. */
-export function statusBlocks(pools: readonly ReportedPool[], isWide: boolean): readonly Block[] {
+type Pools = readonly ReportedPool[];
+type Lines = readonly string[];
+
+const mostOfOneKind = 5;
+
+const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] => blocks.filter((lines) => lines.length > 0);
+
+/**
+ * A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they stay on the screen below a long table.
+ *
+ * @param width at which sentences are wrapped. By default they stay whole, so that grep finds them.
+ */
+export function statusBlocks(pools: Pools, width = Infinity): readonly Block[] {
   if (pools.length === 0) return [];
-  const isMixed = spansNamespaces(pools);
-  const space = ({ namespace }: ReportedPool): readonly string[] => (isMixed ? [namespace] : []);
-  const titles = isMixed ? ['NAMESPACE'] : [];
-  const hasTarget = pools.some(({ target }) => target !== undefined);
-  const target = (pool: ReportedPool): readonly string[] => (hasTarget ? [shorten(pool.target ?? '')] : []);
-  // In Gardener's pools, the version of the operating system says which kernel runs.
-  const hasKernel = pools.some((pool) => pool.target !== undefined && kernelsText(pool.report.nodes) !== undefined);
-  const kernel = ({ report }: ReportedPool): readonly string[] => (hasKernel ? [kernelsText(report.nodes) ?? unknown] : []);
-  const isShown = (title: Column): boolean => (title === 'KERNEL' ? hasKernel : pools.some((pool) => cellOf(pool, title)));
-  const columns = isWide ? wideColumns.filter(isShown) : [];
-  const poolTable = table(
-    [
-      ...titles,
-      'NAME',
-      'STRATEGY',
-      'NODES',
-      'UPDATED',
-      'FAILED',
-      'UNAVAILABLE',
-      'LIMIT',
-      'STATE',
-      'KUBELET',
-      'OS',
-      ...(hasKernel ? ['KERNEL'] : []),
-      ...(hasTarget ? ['TARGET'] : []),
-    ],
-    pools.map((pool) => [...space(pool), ...poolCells(pool), ...kernel(pool), ...target(pool)]),
-  );
-  const header = pools.flatMap((pool) => [
-    ...headerLines(pool),
-    ...stagingOfPool(pool.report.nodes, `staging in pool ${pool.pool}`),
-    ...agentWarnings(pool.report.nodes, isWide ? Infinity : 5),
-  ]);
-  const { references, footnotes } = longDetails(isWide ? [] : pools);
-  const detailCell = (node: NodeReport): string => references.get(node) ?? shortSentence(node.detail, node.blocker);
-  const nodeTable = table(
-    [...titles, 'NAME', 'POOL', ...columns, 'PHASE', 'UPDATED', 'REASON', 'DETAIL'],
-    pools.flatMap((pool) => pool.report.nodes.map((node) => [...space(pool), ...nodeCells(pool, node, columns), detailCell(node)])),
-  );
-  const notes = pools.flatMap(({ pool, report }) => softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`));
-  const footer = [...footnotes, ...notes];
-  return [...(header.length === 0 ? [] : [header]), poolTable, nodeTable, ...(footer.length === 0 ? [] : [footer])];
-}
-
-const longestCell = 100;
-const longestBeginning = 50;
-
-const beginningOf = (text: string): string =>
-  text.length <= longestBeginning ? text : `${text.slice(0, longestBeginning).replace(/ \S*$/, '')} ...`;
-
-/** A long sentence is printed once, outside the table, and in one line so that its command can be copied. */
-function longDetails(pools: readonly ReportedPool[]) {
-  const references = new Map<NodeReport, string>();
-  const footnotes: string[] = [];
-  for (const pool of pools) {
-    const above = needLines(pool, pool.report.nodes);
-    const long = pool.report.nodes.filter(({ detail }) => detail.length > longestCell);
-    for (const same of grouped(long, ({ detail }) => detail)) {
-      const sentence = shortSentence(same[0].detail, same[0].blocker);
-      const isAbove = above.some((line) => line.endsWith(sentence));
-      const names = same.map(({ node, missingNode = node }) => missingNode);
-      if (!isAbove) footnotes.push(`(${footnotes.length + 1}) ${listed(names)}: ${sentence}`);
-      const cell = `${beginningOf(same[0].blocker.cause)} (see ${isAbove ? 'above' : `${footnotes.length} below`})`;
-      for (const node of same) references.set(node, cell);
-    }
-  }
-  return { references, footnotes };
-}
-
-/** InPlacePools have no namespace. */
-export const spansNamespaces = (pools: readonly ReportedPool[]): boolean =>
-  new Set(pools.flatMap(({ namespace }) => namespace || [])).size > 1;
-
-function headerLines(reported: ReportedPool): readonly string[] {
-  const { pool, report } = reported;
-  const { leader } = report;
-  const requests = report.warnings.filter(({ code }) => code === 'UPDATE_REQUESTED');
-  const warnings = report.warnings.filter((each) => !requests.includes(each));
+  const titleOf = poolTitles(pools);
+  const paragraphs = pools.map((pool) => {
+    const versions = statusVersions(pool);
+    const lines = [...leaderLines(pool), ...requestLines(pool, mostOfOneKind), ...stagingLines(pool), ...reasonLines(pool, mostOfOneKind)];
+    const hasHeading = versions !== '' || (pools.length > 1 && lines.length > 0);
+    return hasHeading ? [`pool ${titleOf(pool)}: ${versions}`.trimEnd(), ...lines] : lines;
+  });
+  const nodes = pools.flatMap(({ report }) => report.nodes);
+  const warnings = [...warningLines(pools, paragraphs.flat(), mostOfOneKind), ...agentWarnings(nodes, mostOfOneKind)];
   return [
-    ...(leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`]),
-    ...[...needLines(reported, report.nodes), ...waitLines(reported)].map((line) => `pool ${pool} ${line}`),
-    ...requests.map(({ detail, help }) => `pool ${pool}: ${detail}; ${help}`),
-    ...warnings.slice(0, 3).map(({ detail, help }) => `warning: pool ${pool}: ${detail}; ${help}`),
+    poolTable(pools, false),
+    ...(nodes.length === 0 ? [] : [nodeTable(pools, false)]),
+    ...withoutEmpty(...paragraphs, warnings).map((lines) => wrapLines(lines, width)),
   ];
 }
 
-function poolCells(reported: ReportedPool): readonly (string | number)[] {
-  const { pool, orchestration, report, total, away, limit } = reported;
-  const versions = (['kubelet', 'os'] as const).map((part) => poolVersionText(reported, part) ?? unknown);
-  const strategy = orchestration === 'Unknown' ? unknown : orchestration;
-  return [pool, strategy, total, report.updated, report.failed, away, limit, stateOf(reported), ...versions];
+/** Every column and every warning, and each node's own sentence in its row. */
+export function wideStatusBlocks(pools: Pools): readonly Block[] {
+  if (pools.length === 0) return [];
+  const notes = pools.flatMap(({ pool, report }) => softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`));
+  return [...withoutEmpty(pools.flatMap(wideHeader)), poolTable(pools, true), nodeTable(pools, true), ...withoutEmpty(notes)];
 }
 
-/** A column is left out if no pool has a cell for it. */
-const wideColumns = ['ZONE', 'MACHINE', 'KUBELET', 'OS', 'KERNEL', 'AGENT'] as const;
-type Column = (typeof wideColumns)[number];
+function wideHeader(reported: ReportedPool): Lines {
+  const { pool, report } = reported;
+  return [
+    ...leaderLines(reported),
+    ...[...needLines(reported, report.nodes), ...waitLines(reported)].map((line) => `pool ${pool} ${line}`),
+    ...report.warnings.map((each) => `${isRequest(each) ? '' : 'warning: '}pool ${pool}: ${each.detail}; ${each.help}`),
+    ...stagingLines(reported),
+    ...agentWarnings(report.nodes),
+  ];
+}
 
-const commonCells: Partial<Record<Column, (node: NodeReport) => string>> = {
-  ZONE: ({ zone }) => zone,
-  KUBELET: ({ versions }) => versions?.kubelet ?? unknown,
-  OS: ({ versions }) => versions?.os ?? unknown,
-  KERNEL: ({ versions }) => versions?.kernel ?? unknown,
-};
+const leaderLines = ({ pool, report: { leader } }: ReportedPool): Lines =>
+  leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`];
 
-const cellOf = ({ cells }: ReportedPool, title: Column) => ({ ...commonCells, ...cells })[title];
+const stagingLines = ({ pool, report }: ReportedPool): Lines => stagingOfPool(report.nodes, `staging in pool ${pool}`);
 
-const nodeCells = (pool: ReportedPool, report: NodeReport, columns: readonly Column[]): readonly string[] => [
-  report.missingNode ?? report.node,
-  pool.pool,
-  ...columns.map((title) => cellOf(pool, title)?.(report) ?? ''),
-  report.phase,
-  String(report.isUpdated),
-  reasonOf(report),
-];
+type Column<Row> = readonly [title: string, cell: (row: Row) => string | number, isShown?: boolean];
+
+function tableOf<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): Table {
+  const shown = columns.filter(([, , isShown = true]) => isShown);
+  const titles = shown.map(([title]) => title);
+  const cells = rows.map((row) => shown.map(([, cell]) => cell(row)));
+  return table(titles, cells);
+}
+
+/** In Gardener's pools, the version of the operating system says which kernel runs. */
+const hasKernel = ({ target, report }: ReportedPool): boolean => target !== undefined && kernelsText(report.nodes) !== undefined;
+
+const poolTable = (pools: Pools, isWide: boolean): Table =>
+  tableOf(pools, [
+    ['NAMESPACE', ({ namespace }) => namespace, spansNamespaces(pools)],
+    ['NAME', ({ pool }) => pool],
+    ['STRATEGY', ({ orchestration }) => (orchestration === 'Unknown' ? unknown : orchestration)],
+    ['NODES', ({ total }) => total],
+    ['UPDATED', ({ report }) => report.updated],
+    ['FAILED', ({ report }) => report.failed],
+    ['UNAVAILABLE', ({ away }) => away],
+    ['LIMIT', ({ limit }) => limit],
+    ['STATE', stateOf],
+    ['KUBELET', (pool) => poolVersionText(pool, 'kubelet') ?? unknown, isWide],
+    ['OS', (pool) => poolVersionText(pool, 'os') ?? unknown, isWide],
+    ['KERNEL', ({ report }) => kernelsText(report.nodes) ?? unknown, isWide && pools.some(hasKernel)],
+    ['TARGET', ({ target = '' }) => shorten(target), isWide && pools.some(({ target }) => target !== undefined)],
+  ]);
+
+function nodeTable(pools: Pools, isWide: boolean): Table {
+  const ofSomeKinds = (title: keyof ReportedPool['cells']): Column<{ pool: ReportedPool; node: NodeReport }> => [
+    title,
+    ({ pool, node }) => pool.cells[title]?.(node) ?? '',
+    isWide && pools.some(({ cells }) => cells[title] !== undefined),
+  ];
+  const rows = pools.flatMap((pool) => pool.report.nodes.map((node) => ({ pool, node })));
+  return tableOf(rows, [
+    ['NAMESPACE', ({ pool }) => pool.namespace, spansNamespaces(pools)],
+    ['NAME', ({ node }) => node.missingNode ?? node.node],
+    ['POOL', ({ pool }) => pool.pool],
+    ['ZONE', ({ node }) => node.zone, isWide],
+    ofSomeKinds('MACHINE'),
+    ['KUBELET', ({ node }) => node.versions?.kubelet ?? unknown, isWide],
+    ['OS', ({ node }) => node.versions?.os ?? unknown, isWide],
+    ['KERNEL', ({ node }) => node.versions?.kernel ?? unknown, isWide && pools.some(hasKernel)],
+    ofSomeKinds('AGENT'),
+    ['PHASE', ({ node }) => node.phase],
+    ['UPDATED', ({ node }) => String(node.isUpdated)],
+    ['REASON', ({ node }) => reasonOf(node)],
+    ['DETAIL', ({ node }) => shortSentence(node.detail, node.blocker), isWide],
+  ]);
+}

@@ -95,7 +95,7 @@ export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
 
 /** A note if pods or budgets are missing. */
 export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonly string[] {
-  const hidden = objects.pods === undefined ? 'pods' : objects.budgets === undefined ? 'disruption budgets' : undefined;
+  const hidden = objects.pods === undefined ? 'pods' : objects.budgets === undefined ? 'PodDisruptionBudgets' : undefined;
   if (hidden !== undefined) return [`you may not list ${hidden}, so they were not checked`];
   return flags.filename === undefined || hasPlacedPods(objects) ? [] : ['the files contain no pods on these nodes, so none were checked'];
 }

@@ -18,11 +18,11 @@ export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'polic
 
 const notes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => string>> = {
   POLICY_IGNORED: (pool) =>
-    `note: machine-controller-manager runs pool ${pool}; unlike this forecast, it ignores policies, holds and pod marks`,
+    `note: machine-controller-manager runs pool ${pool}; unlike this forecast, it ignores policies, holds and do-not-disturb annotations`,
   POLICY_UNKNOWN: (pool) => `note: the forecast for pool ${pool} ignores the controller's policy; pass its configuration with --policy`,
-  BUDGET_RAISED: (pool) => `note: the limit of pool ${pool} resolves to 0, which automatic pools treat as 1; to stop it, use pause`,
+  BUDGET_RAISED: (pool) => `note: maxUnavailable of pool ${pool} resolves to 0, which automatic pools treat as 1; to stop it, use pause`,
   NOT_REPORTED: (pool) => `note: the forecast for pool ${pool} assumes that nodes whose agent has not reported need the update`,
-  RECORD_UNREADABLE: (pool) => `warning: pool ${pool}: the record or the policy in the conductor's Lease cannot be read`,
+  RECORD_UNREADABLE: (pool) => `warning: pool ${pool}: the stored state of the rollout or the policy in the Lease of roll cannot be read`,
 };
 
 /** A forecast is passed around, so it says no more about checks and hooks than a rollout's record does. */

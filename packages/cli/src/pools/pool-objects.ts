@@ -99,7 +99,7 @@ function whatIsMissing(objects: ClusterObjects): string | undefined {
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
   const absent = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] || []).filter((name) => !present.has(name));
   if (absent.length === 0) return undefined;
-  return `the files contain no Node for ${listed(absent)}, so these machines count as away. ${whereNodesAre}`;
+  return `the files contain no Node for ${listed(absent)}, so these machines count as unavailable. ${whereNodesAre}`;
 }
 
 /** Nodes alone, and pods where asked for: the clusters that they are in may hold no machines. */

@@ -42,7 +42,7 @@ export function retryOf(call: Call, member: PoolMember, now: string): PatchWrite
   if (result.ok) return result.value;
   const isWaitingForAgent = isAuto === undefined && (phase === 'Ready' || phase === 'Updating');
   const help = isWaitingForAgent
-    ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of the conductor's policy"
+    ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of roll's policy"
     : `see ${commandsFor(call, pool.namespace).explain(name)}`;
   throw new Problem(result.error.code, { where: placeOf(member), detail: result.error.detail, help });
 }

@@ -30,11 +30,11 @@ it.each([
   ['an InPlacePool with a failed workload', after(inPlace(), recording(failedWorkload))],
   ['a pool with Machines', after(withMachines('Auto'), change('gpu-1', failing))],
   ['a pool under runNodeRollout', leased((node) => failing(claimed(node, 'v2')))],
-])('no command gives the all-clear for %s that needs a person', async (_, start) => {
+])('no command gives the all-clear for %s that needs manual action', async (_, start) => {
   landscape = await start();
   for (const line of ['status', 'plan', 'lint', 'simulate'])
     expect([line, await output(line)]).toEqual([line, expect.not.stringMatching(/nothing to do|no problems|no action needed/i)]);
-  for (const line of ['plan', 'lint']) expect(await output(line)).toContain('needs a person');
+  for (const line of ['plan', 'lint']) expect(await output(line)).toContain('needs manual action');
 });
 
 it('lint gives it for a healthy rollout, also to a user who may only list nodes', async () => {
@@ -66,17 +66,11 @@ describe('a long sentence', () => {
   const verbose = (name: string) => change(name, (node) => marked(node, {}, { [marks.updateFailureMessage]: message }));
   const rowsOf = (text: string): readonly string[] => text.split('\n').filter((line) => line.startsWith('os-'));
 
-  it('stands below the table of status, and in its row with -o wide', async () => {
+  it('is printed below the table of status, and in its row with -o wide', async () => {
     landscape = await after(inPlace({}, 1), verbose('os-1'))();
     const text = await output('status');
-    expect(rowsOf(text)[0]).toMatch(/FAILED +the package manager gave up\. the package manager \.\.\. \(see 1 below\)$/);
-    expect(text).toContain(`\n(1) os-1: ${message}; fix the cause, then run kubectl inplace retry os-1\n`);
+    expect(rowsOf(text)[0]).toMatch(/FAILED$/);
+    expect(text).toContain(`\nFAILED: os-1\n  ${message}\n  fix the cause, then run kubectl inplace retry os-1\n`);
     expect(rowsOf(await output('status -o wide'))[0]).toContain(message);
-  });
-
-  it('is printed once for the pool and all nodes that wait for it', async () => {
-    landscape = await after(inPlace(), recording(failedWorkload))();
-    const text = await output('status');
-    expect([text.split('--because accepted').length - 1, rowsOf(text).filter((row) => row.endsWith('(see above)')).length]).toEqual([1, 3]);
   });
 });

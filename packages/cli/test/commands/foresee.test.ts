@@ -27,10 +27,9 @@ describe('explain', () => {
 
   it('tells where a pool stands and what is decided now', async () => {
     const { stdout } = await landscape.inplace('explain', 'auto');
-    expect(stdout.split('\n').slice(0, 6)).toEqual([
+    expect(stdout.split('\n').slice(0, 5)).toEqual([
       'pool auto (Auto): 0 of 3 nodes updated, 0 failed',
-      '  limit: 1 (maxUnavailable 1, surge 0); unavailable: 0 (0 selected, 0 down)',
-      '  selection: NOTHING_TO_SELECT',
+      '  limit: 1 (maxUnavailable 1, surge 0); unavailable: 0',
       '  NOTHING_TO_SELECT: auto-1, auto-2, auto-3: no node can be selected now; if this lasts, check that the controller is running',
       '  next steps:',
       '    start MachineDeployment/auto-z1: the template changed',

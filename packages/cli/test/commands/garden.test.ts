@@ -44,7 +44,7 @@ describe('impact with a garden', () => {
   it('explains the Shoot as the server completed it', async () => {
     expect(await impact(stored, shoot({}, onImage('11.5.0')))).toMatchObject({
       code: 0,
-      stdout: expect.stringMatching(/inPlaceAuto .* 10\.1\.0 to 11\.5\.0/),
+      stdout: expect.stringMatching(/updated in place\..*\(10\.1\.0 to 11\.5\.0\)/s),
     });
   });
 
@@ -66,14 +66,14 @@ describe('impact with a garden', () => {
 
   it('checks the creation of a Shoot that is not there', async () => {
     const { stdout, stderr, requests } = await impact(failure(404, 'NotFound'), stored);
-    expect(`${requests[1]?.line} ${stderr} ${stdout}`).toMatch(/^POST .*dryRun=All.*creation was checked[^]*added/);
+    expect(`${requests[1]?.line} ${stderr} ${stdout}`).toMatch(/^POST .*dryRun=All.*creation was checked[^]*pool is created/);
   });
 
   it("shows the server's refusal at its pool", async () => {
     const cause = { field: 'spec.provider.workers[0].zones', message: 'Required value: pick one' };
     const { code, stdout } = await impact(stored, failure(422, 'Invalid', 'invalid', [cause]), profile());
     expect(code).toBe(1);
-    expect(stdout).toMatch(/true +false +machineImageVersion 10\.1\.0 to 11\.0\.0[^]*zones: Required value: pick one \(SERVER\)/);
+    expect(stdout).toMatch(/true +false\n[^]*image version changes \(10\.1\.0 to 11\.0\.0[^]*zones: Required value: pick one \(SERVER\)/);
   });
 
   it('takes a missing right for an error, not for a verdict', async () => {

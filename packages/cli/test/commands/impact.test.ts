@@ -11,9 +11,13 @@ describe('impact', () => {
     expect(await impact('shoot-next.yaml')).toEqual({
       code: 0,
       stdout: lines(
-        'NAME   FATE            DRAINS   ALLOWED   BECAUSE',
-        'auto   inPlaceAuto     true     true      kubernetesMinor, machineImageVersion',
-        'hand   inPlaceManual   true     true      kubernetesMinor, machineImageVersion',
+        'NAME   EFFECT                                                 DRAINS   ALLOWED',
+        'auto   The nodes are updated in place.                        true     true',
+        'hand   The nodes are updated in place when you select them.   true     true',
+        '',
+        'What changes:',
+        '  pools auto, hand: the Kubernetes minor version changes',
+        '  pools auto, hand: the machine image version changes',
       ),
       stderr: '',
     });
@@ -21,7 +25,7 @@ describe('impact', () => {
 
   it('tells from what to what in the wide table', async () => {
     expect((await impact('shoot-next.yaml', '-o', 'wide')).stdout).toContain(
-      'kubernetesMinor 1.31 to 1.32, machineImageVersion 1443.8.0 to 1592.2.0\n',
+      'minor version changes (1.31 to 1.32)\n  pools auto, hand: the machine image version changes (1443.8.0 to 1592.2.0)\n',
     );
   });
 
@@ -29,9 +33,9 @@ describe('impact', () => {
     expect(await impact('shoot.yaml')).toMatchObject({
       code: 0,
       stdout: lines(
-        'NAME   FATE        DRAINS   ALLOWED   BECAUSE',
-        'auto   untouched   false    true      <none>',
-        'hand   untouched   false    true      <none>',
+        'NAME   EFFECT                     DRAINS   ALLOWED',
+        'auto   No update is rolled out.   false    true',
+        'hand   No update is rolled out.   false    true',
       ),
     });
   });
@@ -39,7 +43,7 @@ describe('impact', () => {
   it('lists what forbids the change, and fails', async () => {
     const { code, stdout } = await impact('shoot-skipping.yaml');
     expect(code).toBe(1);
-    expect(stdout).toContain('auto   inPlaceAuto     true     false');
+    expect(stdout).toMatch(/auto +The nodes are updated in place\. +true +false/);
     expect(stdout).toMatch(/^The change is not allowed:$/m);
     expect(stdout).toMatch(/^  spec\.provider\.workers\[0\]\.machine\.type: .* \(V-SHOOT-06\)$/m);
   });
@@ -62,13 +66,16 @@ describe('impact on several Shoots clears only the unchanged one', () => {
   const kubeReserved = { cpu: '80m', memory: '1Gi', pid: '20k' };
 
   it.each([
-    [{ labels: { team: 'shop' } }, /other changes\n.*\.labels: is applied/s],
+    [{ labels: { team: 'shop' } }, /Other changes:\n.*\.labels: is applied/s],
     [{ taints: [{ key: 'a', effect: 'NoExecute' }] }, /Warning:\n.*\.taints: .*A taint evicts pods in: garden-dev\/shop/s],
     [{ kubeletDataVolumeName: 'data' }, /kubeletDataVolumeName: effect not known.*not known in: garden-dev\/shop/s],
     [{ updateStrategy: 'ManualInPlaceUpdate', volume: { size: '70Gi' } }, /volume.size: is applied to new machines only/],
     [{ ...onImage('11.5.0'), maxSurge: 1 }, /maxSurge: the update replaces up to 1 .*deleted in: garden-dev\/shop/s],
     [{ kubernetes: { kubelet: { maxPods: 99 } } }, /Warning:\n.*kubeReserved: .*never finishes in: garden-dev\/shop/s],
-    [{ kubernetes: { kubelet: { kubeReserved, maxPods: 99, registryBurst: 9 } } }, / {3}kubeletSetting at once\n.*maxPods.*registryBurst/s],
+    [
+      { kubernetes: { kubelet: { kubeReserved, maxPods: 99, registryBurst: 9 } } },
+      /changes:\n {2}pool a: a kubelet setting changes at once\n\n.*maxPods.*registryBurst/s,
+    ],
   ])('%j', async (pool, text) => {
     const { stdout } = await withFiles('impact', '--old', [shoot(), other], '--new', [shoot({}, pool), other]);
     expect(stdout).toMatch(text);

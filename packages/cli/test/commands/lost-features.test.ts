@@ -84,7 +84,7 @@ describe('impact names the declared features that a pool loses, and whether runn
 
   it('below the table, and in the summary of several Shoots', async () => {
     const text = await impact({}, { gates: off }, [], ['a', 'b']);
-    expect(text).toContain('kubeletSetting at once, declared features are lost');
+    expect(text).toContain('a kubelet setting changes at once\n  pool gpu: declared features are lost');
     expect(text).toContain(`pool gpu: ${restart}: the kubelets restart without a drain, and end the running pods that need it`);
     expect(text).toContain('Declared features are lost in: garden-dev/a, garden-dev/b');
   });

@@ -30,8 +30,13 @@ describe('impact', () => {
   it.each([
     ['hibernation', shoot(), shoot({ hibernation: { enabled: true } }), /are deleted.*\n.*spec\.hibernation\.enabled/],
     ['a typo without a table', shoot(), shoot({}, { maxUnavailabel: 1 }), /^The change is not allowed/],
-    ['defaults of the server', stored(), shoot(), /untouched +false +true +<none>/],
-    ['a setting that is taken out', stored({ cpuManagerPolicy: 'static' }), shoot(), /inPlaceAuto +true +true +cpuManagerPolicy$/m],
+    ['defaults of the server', stored(), shoot(), /No update is rolled out\. +false +true\n$/],
+    [
+      'a setting that is taken out',
+      stored({ cpuManagerPolicy: 'static' }),
+      shoot(),
+      /in place\. +true +true\n.*cpuManagerPolicy changes\n$/s,
+    ],
     ["the provider's settings", shoot(), shoot({}, { providerConfig: { iops: 1 } }), /extension decides[^]*workers\[0\]\.providerConfig/],
   ])('judges %s', async (_, old, changed, row) => {
     expect((await withFiles('impact', '--old', [old], '--new', [changed])).stdout).toMatch(row);
@@ -45,13 +50,13 @@ describe('impact', () => {
     const files = ['-f', [onAws(2)], '--old', [onAws(1)]];
     expect([await withFiles('validate', ...files), await withFiles('impact', ...files)]).toMatchObject([
       { code: 1, stdout: expect.stringContaining('V-PROV-01') },
-      { code: 1, stdout: expect.stringMatching(/false +the provider extension refuses\n[^]*V-PROV-01/) },
+      { code: 1, stdout: expect.stringMatching(/false\n[^]*the provider extension refuses\n[^]*V-PROV-01/) },
     ]);
   });
 
   it('answers for the one of several Shoots that is named', async () => {
     expect((await withFiles('impact', 'shop', '--old', [shoot(), other], '--new', [shoot(minor), other])).stdout).toMatch(
-      /^NAME[^]*kubernetesMinor/,
+      /^NAME[^]*Kubernetes minor/,
     );
   });
 });
@@ -76,7 +81,7 @@ describe('several Shoots', () => {
       'No longer in the files: garden-dev/gone',
       'Nodes are drained in 1 of 2 Shoots: garden-dev/shop',
     ]);
-    expect(stdout).toMatch(/^shoot garden-dev\/shop \(.*\):\n[^]*kubernetesMinor/);
+    expect(stdout).toMatch(/^shoot garden-dev\/shop \(.*\):\n[^]*Kubernetes minor/);
   });
 
   it('impact judges a new one as a creation, and goes on after one that it cannot read', async () => {
@@ -247,7 +252,7 @@ describe('files that hold only a part', () => {
 
   it('still show the names of the nodes', async () => {
     expect((await withFiles('status', '-f', seed)).stdout).toMatch(
-      /^rack-7 .* the Node object rack-7 was not found; if this lasts, check the status of the Machine$/m,
+      /^rack-7 [^]*: rack-7\n +the Node object rack-7 was not found; if this lasts, check the status of the Machine$/m,
     );
   });
 });
@@ -259,10 +264,13 @@ describe('next', () => {
       code: 0,
       stderr: '',
       stdout: lines(
-        'POOL              COMPONENT    VERSION   NEXT     WHEN                                  BECAUSE',
-        '(control plane)   kubernetes   1.33.4    <none>   <none>                                no update is due',
-        'a                 kubernetes   1.33.4    <none>   <none>                                no update is due',
-        'a                 os           10.1.0    11.0.0   2026-11-30 22:00 to 23:00 UTC+01:00   automatic update; drains the nodes',
+        'POOL              COMPONENT    VERSION   NEXT     BECAUSE',
+        '(control plane)   kubernetes   1.33.4    <none>   no update is due',
+        'a                 kubernetes   1.33.4    <none>   no update is due',
+        'a                 os           10.1.0    11.0.0   automatic update; drains the nodes',
+        '',
+        'Maintenance 2026-11-30T22:00:00+01:00 to 2026-11-30T23:00:00+01:00:',
+        '  pool a: os 10.1.0 -> 11.0.0',
       ),
     });
   });

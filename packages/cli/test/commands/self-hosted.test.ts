@@ -31,7 +31,7 @@ describe('a node that gardenlet updates', () => {
   ])('shows in status when it %s', async (_, given, word, phase, state) => {
     const run = async (...words: string[]) => (await runCommand([...words, '-f', '-'], { stdin: JSON.stringify(given) })).stdout;
     const isComplete = state === 'done';
-    expect(await run('status')).toMatch(new RegExp(`^system .* ${word} `, 'm'));
+    expect(await run('status')).toMatch(new RegExp(`^system .* ${word}$`, 'm'));
     expect(JSON.parse(await run('status', '-o', 'json'))).toMatchObject({
       pools: [{ report: { isComplete, updated: Number(isComplete), poolStatus: { state }, nodes: [{ phase }] } }],
     });

@@ -45,18 +45,26 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
     expect(await shoot.inplace('status')).toEqual({
       code: 0,
       stdout: lines(
-        'NAME   STRATEGY    NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT       STATE    KUBELET     OS',
-        'gpu    <unknown>   4       1         1        1             <unknown>   Failed   <unknown>   <unknown>',
+        'NAME   STRATEGY    NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT       STATE',
+        'gpu    <unknown>   4       1         1        1             <unknown>   Failed',
         '',
-        'NAME    POOL   PHASE       UPDATED   REASON      DETAIL',
-        'gpu-1   gpu    Idle        true      DONE        updated',
-        'gpu-2   gpu    Failed      false     FAILED      disk full; fix the cause, then run kubectl inplace retry gpu-2',
-        'gpu-3   gpu    Candidate   false     SELECTION   waiting to be selected; in a manual pool, run kubectl inplace roll gpu',
-        'gpu-4   gpu    Candidate   false     HELD        held until it is released (exam); to end the hold, run kubectl inplace release gpu-4',
+        'NAME    POOL   PHASE       UPDATED   REASON',
+        'gpu-1   gpu    Idle        true      DONE',
+        'gpu-2   gpu    Failed      false     FAILED',
+        'gpu-3   gpu    Candidate   false     SELECTION',
+        'gpu-4   gpu    Candidate   false     HELD',
+        '',
+        'pool gpu needs manual action (FAILED)',
+        'FAILED: gpu-2',
+        '  disk full; fix the cause, then run kubectl inplace retry gpu-2',
+        'SELECTION: gpu-3',
+        '  waiting to be selected; in a manual pool, run kubectl inplace roll gpu',
+        'HELD: gpu-4',
+        '  held until it is released (exam); to end the hold, run kubectl inplace release gpu-4',
       ),
       stderr: lines(
         ...(code === 403
-          ? ["note: you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown"]
+          ? ['note: you may not read the Lease of roll, so soaks and nodes that are degraded, lost or set aside are not shown']
           : []),
       ),
     });
@@ -114,7 +122,7 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
     const outcome = await shoot.inplaceWith({ stdout: { write, isTTY: true }, signal: interrupt.signal }, 'status', '--watch');
     expect(outcome).toMatchObject({ code: 130, stderr: expect.stringContaining('you may not list pods') });
     expect(frames[1]).toContain(`\u001B[${frames[0]!.split('\n').length - 1}F`);
-    expect(frames[1]).toContain('2/4 updated, 1 failed');
+    expect(frames[1]).toMatch(/^gpu +<unknown> +4 +2 +1 /m);
   });
 });
 
@@ -219,6 +227,7 @@ describe('with nodes alone', () => {
       lines(
         'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 unavailable',
         '',
+        'pool gpu needs manual action (FAILED)',
         'FAILED: gpu-4999',
         '  the node agent reported a failure; fix the cause, then run',
         '  kubectl inplace retry gpu-4999',

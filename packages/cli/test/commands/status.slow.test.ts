@@ -4,7 +4,7 @@ import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
 import { lines } from '../run-command.js';
 
-it('status and explain show the taint of waiting nodes with its owner', async () => {
+it('status -o wide and explain show the taint of waiting nodes with its owner', async () => {
   const landscape = await startLandscape([poolFixture('auto', 'Auto', 2)]);
   try {
     const taints = [{ key: 'deployment.machine.sapcloud.io/prefer-no-schedule', value: 'True', effect: 'PreferNoSchedule' }];
@@ -13,10 +13,12 @@ it('status and explain show the taint of waiting nodes with its owner', async ()
     const shown = async (...words: string[]) => (await landscape.inplace(...words)).stdout.match(/.*new pods avoid.*/)?.[0];
     expect([
       await shown('status'),
+      await shown('status', '-o', 'wide'),
       await shown('explain', 'auto'),
       await shown('explain', 'auto-1'),
       await shown('explain', 'auto-2'),
     ]).toEqual([
+      undefined,
       'note: pool auto: new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
       '  new pods avoid 1 outdated node (PreferNoSchedule taint, set by ops)',
       '  new pods avoid it until it is updated (PreferNoSchedule taint, set by ops)',
@@ -40,14 +42,22 @@ describe('status', () => {
     expect(await landscape.inplace('status')).toEqual({
       code: 0,
       stdout: lines(
-        'NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE     KUBELET     OS',
-        'auto   Auto       2       0         0        0             1        Waiting   <unknown>   <unknown>',
-        'hand   Manual     1       0         0        0             <none>   Waiting   <unknown>   <unknown>',
+        'NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE',
+        'auto   Auto       2       0         0        0             1        Waiting',
+        'hand   Manual     1       0         0        0             <none>   Waiting',
         '',
-        'NAME     POOL   PHASE       UPDATED   REASON              DETAIL',
-        'auto-1   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
-        'auto-2   auto   Candidate   false     NOTHING_TO_SELECT   no node can be selected now; if this lasts, check that the controller is running',
-        'hand-1   hand   Candidate   false     MANUAL              waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
+        'NAME     POOL   PHASE       UPDATED   REASON',
+        'auto-1   auto   Candidate   false     NOTHING_TO_SELECT',
+        'auto-2   auto   Candidate   false     NOTHING_TO_SELECT',
+        'hand-1   hand   Candidate   false     MANUAL',
+        '',
+        'pool auto:',
+        'NOTHING_TO_SELECT: auto-1, auto-2',
+        '  no node can be selected now; if this lasts, check that the controller is running',
+        '',
+        'pool hand:',
+        'MANUAL: hand-1',
+        '  waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
       ),
       stderr: '',
     });
@@ -90,8 +100,8 @@ describe('status', () => {
     landscape.cluster.store.put(resources.machineDeployments, { ...deployment, metadata: { ...deployment.metadata, namespace: 'far' } });
     const [titles, first] = (await landscape.inplace('status', '-A')).stdout.split('\n');
     expect([titles, first]).toEqual([
-      'NAMESPACE          NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE      KUBELET     OS',
-      'far                far    Auto       0       0         0        0             0        Complete   <unknown>   <unknown>',
+      'NAMESPACE          NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE',
+      'far                far    Auto       0       0         0        0             0        Complete',
     ]);
     landscape.cluster.store.remove(resources.machineDeployments, { namespace: 'far', name: 'far-z1' });
   });
@@ -148,8 +158,8 @@ describe('status --watch', () => {
     const { code, stderr } = await landscape.inplaceWith({ stdout, signal: interrupt.signal }, 'status', '--watch');
     expect({ code, stderr }).toEqual({ code: 130, stderr: '' });
     expect(pictures.map((picture) => picture.split('\n').at(-2))).toEqual([
-      'hand-1   hand   Candidate   false     MANUAL   waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
-      'hand-1   hand   Candidate   false     PAUSED   the pool is paused; run kubectl inplace resume hand -n shoot--dev--demo',
+      '  waiting to be selected; run kubectl inplace select hand-1 -n shoot--dev--demo',
+      '  the pool is paused; run kubectl inplace resume hand -n shoot--dev--demo',
     ]);
   });
 

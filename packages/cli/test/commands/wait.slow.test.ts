@@ -58,7 +58,7 @@ it.each([
   expect((await landscape.inplace('status', '--wait', '--timeout=1ms')).code).toBe(0);
   refuse(landscape, 'leases', 403);
   const { stderr, ...outcome } = await landscape.inplace('status', '--wait', '--timeout=1ms');
-  expect([outcome.code, stderr.includes("the conductor's Lease")]).toEqual([code, code === 1]);
+  expect([outcome.code, stderr.includes('the Lease of roll')]).toEqual([code, code === 1]);
 });
 
 it('outlasts an outage, and ends when the last node is updated', async () => {
@@ -85,13 +85,10 @@ it.each([
   const { status } = planInPlacePool(snapshot, `2026-11-30T${since}:00Z`);
   landscape = await startPlainCluster([{ ...workers, status }, node]);
   const { stdout, stderr } = await landscape.inplace('status', '--wait', '--timeout', '1ms');
-  expect([stdout, stderr]).toEqual([expect.stringContaining(` ${state} `), expect.stringContaining(`(${problem})`)]);
-  expect(stdout.startsWith('pool workers needs a person (FOREIGN_CORDON): on w1')).toBe(state === 'Blocked');
+  expect([stdout, stderr]).toEqual([expect.stringContaining(` ${state}\n`), expect.stringContaining(`(${problem})`)]);
+  expect(stdout.includes('pool workers needs manual action (FOREIGN_CORDON): on w1')).toBe(state === 'Blocked');
   const explained = (await landscape.inplace('explain', 'workers')).stdout;
-  expect([explained.includes('needs a person'), explained.includes('next steps: none')]).toEqual([
-    state === 'Blocked',
-    state === 'Waiting',
-  ]);
+  expect(explained.includes('needs manual action')).toBe(state === 'Blocked');
 });
 
 it.each(['--wait -f x.yaml', '--wait --watch', '--timeout 1m', '--wait --timeout soon'])('refuses status %s', async (words) => {

@@ -30,7 +30,7 @@ describe('roll', () => {
     });
     expect((await shoot.run('set-aside a --because accepted')).stdout).toBe('node/a set aside as accepted\n');
     expect([(await shoot.run('roll gpu --yes', at('12:31'))).code, shoot.selections]).toEqual([0, ['a', 'b']]);
-    expect((await shoot.run('status')).stdout).toMatch(/^a .*SET_ASIDE +set aside, accepted as it is/m);
+    expect((await shoot.run('status')).stdout).toMatch(/^SET_ASIDE: a\n +set aside, accepted as it is/m);
   });
 
   it('does not pass a soak on pods from a silent watch', async () => {
@@ -146,7 +146,7 @@ describe('set-aside', () => {
     expect((await shoot.run('set-aside a --because repair')).stderr).toContain('only kubectl inplace roll will see this');
     shoot.cluster.faults.add({ match: { resource: 'leases' }, effect: { type: 'error', code: 403 } });
     expect(await shoot.run('set-aside a --undo')).toMatchObject({ code: 1, stdout: '' });
-    expect((await shoot.run('status')).stderr).toContain("you may not read the conductor's Lease");
+    expect((await shoot.run('status')).stderr).toContain('you may not read the Lease of roll');
   });
 
   it('writes to the MachineDeployment of an automatic pool, also after a conflict', async () => {

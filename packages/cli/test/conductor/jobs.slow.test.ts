@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 const program = fileURLToPath(new URL('../../dist/bin.js', import.meta.url));
-const closing = 'node/a closed to new pods';
+const closing = 'node/a tainted NoSchedule';
 const ownTaint = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'NoSchedule' };
 const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
 
@@ -50,7 +50,7 @@ it('after a kill, status shows the closed node, and the next run opens it if it 
   expect([await stopped('SIGKILL'), taints()]).toEqual([null, [dedicated, ownTaint]]);
   expect((await shoot.run('status gpu')).stdout).toContain('closed to new pods by inplace-conductor-gpu: a');
   await shoot.run('hold a');
-  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 3, stdout: expect.stringContaining('node/a opened to new pods') });
+  expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 3, stdout: expect.stringContaining('node/a untainted') });
   expect(taints()).toEqual([dedicated]);
 });
 

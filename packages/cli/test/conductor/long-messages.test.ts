@@ -27,7 +27,7 @@ describe("an agent's failure message of 100 kB", () => {
 
   it.each(['status', 'status -o wide', 'explain a', 'explain gpu', 'lint'])('leaves a long command of %s whole', async (line) => {
     const { stdout, stderr } = await shoot.run(`${line} --kubeconfig ${'/'.repeat(300)}${shoot.kubeconfig}`);
-    const cut = (stdout + stderr).split('\n').filter((each) => each.includes('characters left out'));
+    const cut = (stdout + stderr).match(/characters left out.*(\n {2}fix .*)?/g) ?? [];
     expect(cut).not.toEqual([]);
     for (const each of cut) expect(each).toContain('run kubectl inplace retry a ');
   });

@@ -18,17 +18,27 @@ it('fits 5,000 nodes into a small terminal, failures first', () => {
   const plan = planConductor({ pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] }, { maxUnavailable: 100 }, now);
   const forecast = { endsAt: '2026-11-30T18:50:00Z', left: ['gpu-4999'] };
   const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
-  expect(progressView({ pool: 'gpu', plan, advice, forecast, now }, 9, 80)).toBe(
+  expect(progressView({ pool: 'gpu', plan, advice, forecast, now }, 11, 80)).toBe(
     lines(
       'gpu [########--------------------------------]',
-      '1000 of 5000 nodes up to date, 100 away (limit 100), 1 failed',
+      '1000 of 5000 nodes up to date, 100 unavailable (maxUnavailable 100), 1 failed',
       'zones: z0 500/2500, z1 500/2500',
-      'expected end 2026-11-30T18:50Z (in 6h50m), excluding 1 node',
+      'expected end 2026-11-30T18:50:00Z (in 6h50m), excluding 1 node',
       '',
       'NODE       STATE      FOR   NOTE',
-      'gpu-4999   failed     0s    the node agent reported a failure',
+      'gpu-4999   failed     0s    selected by someone else',
       'gpu-1000   selected   0s    -',
       'and 98 more; see kubectl inplace status gpu',
+      '',
+      'gpu-4999: the node agent reported a failure',
     ),
   );
+});
+
+it('prints a reason that nodes share once', () => {
+  const now = '2026-11-30T12:00:00Z';
+  const nodes = ['a', 'b'].map((name) => gpuNode(name, candidate, 'UpdateFailed'));
+  const plan = planConductor({ pool: 'gpu', lease: undefined, nodes, pods: [], budgets: [] }, {}, now);
+  const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
+  expect(progressView({ pool: 'gpu', plan, advice, forecast: undefined, now }, 24, 80)).toMatch(/else\n\na, b: the node agent .*\n$/);
 });

@@ -16,14 +16,14 @@ it('updates one node after the other, with the expected end and the pods at risk
     stderr: expect.stringMatching(/^warning: pod lab\/notebook on b .*\n$/),
     stdout: lines(
       '2026-11-30T12:00:00Z node/a cordoned',
-      '2026-11-30T12:00:00Z pool gpu: 0 of 2 nodes up to date, 1 away (limit 1); expected end 2026-11-30T12:20Z (in 20m)',
+      '2026-11-30T12:00:00Z pool gpu: 0 of 2 nodes up to date, 1 unavailable (maxUnavailable 1); expected end 2026-11-30T12:20:00Z (in 20m)',
       '2026-11-30T12:00:00Z node/a selected',
       '2026-11-30T12:00:00Z node/a updated in 0s',
       '2026-11-30T12:00:00Z node/b cordoned',
-      '2026-11-30T12:00:00Z pool gpu: 1 of 2 nodes up to date, 1 away (limit 1); expected end 2026-11-30T12:10Z (in 10m)',
+      '2026-11-30T12:00:00Z pool gpu: 1 of 2 nodes up to date, 1 unavailable (maxUnavailable 1); expected end 2026-11-30T12:10:00Z (in 10m)',
       '2026-11-30T12:00:00Z node/b selected',
       '2026-11-30T12:00:00Z node/b updated in 0s',
-      '2026-11-30T12:00:00Z pool gpu: 2 of 2 nodes up to date, 0 away (limit 1)',
+      '2026-11-30T12:00:00Z pool gpu: 2 of 2 nodes up to date, 0 unavailable (maxUnavailable 1)',
       'Done. Every node of pool gpu is up to date.',
     ),
   });
@@ -102,13 +102,13 @@ it('says once that a pool is stuck, goes on waiting, and ends when it is done', 
   let [now, stdout] = [Date.parse('2026-11-30T12:00:00Z'), ''];
   const write = (line: string): void => {
     stdout += line;
-    if (line.includes('needs a person')) shoot.put('c', {});
+    if (line.includes('needs manual action')) shoot.put('c', {});
     if (!line.includes('waiting:')) return;
     now += 2 * 3_600_000;
     shoot.put('b', { ...candidate, [marks.zone]: 'z' });
   };
   const { code } = await shoot.run('roll gpu --yes', { stdout: { write }, now: () => new Date(now) });
-  expect([code, stdout.match(/needs a person/g)?.length, shoot.selections.length]).toEqual([0, 1, 2]);
+  expect([code, stdout.match(/needs manual action/g)?.length, shoot.selections.length]).toEqual([0, 1, 2]);
 });
 
 it('leaves held nodes out of the question', async () => {
@@ -150,8 +150,8 @@ it.each([
   ['roll gpu --dry-run=client', 0, 'node/a selected (dry run)'],
   ['roll gpu --dry-run=server', 0, 'node/a selected (server dry run)'],
   ['roll gpu --dry-run=client --window 01:00-01:05', 1, 'WINDOW_TOO_SHORT'],
-  ['roll gpu --yes --max-unavailable 0', 1, 'the limit is 0'],
-  ['roll gpu --yes --max-unavailable 0%', 1, 'the limit is 0'],
+  ['roll gpu --yes --max-unavailable 0', 1, 'maxUnavailable is 0'],
+  ['roll gpu --yes --max-unavailable 0%', 1, 'maxUnavailable is 0'],
   ['roll gpu', 1, 'drain and update 2 nodes of pool gpu, 1 at a time'],
   ['roll --yes', 1, 'exactly one pool'],
   ['roll cpu --yes', 1, 'available pools: gpu'],

@@ -37,5 +37,5 @@ it('warns about a damaged Lease, and forecasts that no node starts', async () =>
   const annotations = { 'inplace.gardener.cloud/conductor-record': '{' };
   shoot.cluster.store.put(resources.leases, { metadata: { namespace: 'kube-system', name: 'inplace-conductor-gpu', annotations } });
   const { stdout, stderr } = await shoot.run('simulate', { now });
-  expect(stderr + stdout).toMatch(/the conductor's Lease cannot be read.*No node would be updated/s);
+  expect(stderr + stdout).toMatch(/the Lease of roll cannot be read.*No node would be updated/s);
 });

@@ -9,7 +9,7 @@ describe('-o html', () => {
     expect(code).toBe(1);
     expect(stdout).toMatch(/^<!doctype html>\n<html lang="en">\n/);
     expect(stdout).toContain('<h1>kubectl inplace impact</h1>');
-    expect(stdout).toContain('<td>kubernetesMinor 1.31 to 1.33</td></tr>');
+    expect(stdout).toMatch(/<td>false<\/td><\/tr>.*minor version changes \(1\.31 to 1\.33\)/s);
     expect(stdout).toContain('<pre>The change is not allowed:\n');
     expect(stdout).not.toMatch(/https?:|src=|<script/);
   });

@@ -24,7 +24,7 @@ async function shown(line: string, items: readonly object[], given: Given = {}):
   return (await runCommand([...line.split(' '), '-f', '-'], { stdin, ...given })).stdout;
 }
 const poolRow = async (items: readonly object[]): Promise<readonly string[]> =>
-  (await shown('status', items)).split('\n')[1]!.split(/ {3,}/);
+  (await shown('status -o wide', items)).split('\n')[1]!.split(/ {3,}/);
 
 it.each([
   [['1.0'], '1.0', '1.0'],
@@ -47,6 +47,7 @@ describe('status', () => {
     ['Complete', [done], ['1.36.2', 'Garden Linux 1592.4']],
   ])('shows the versions of a pool that is %s', async (state, nodes, cells) => {
     expect((await poolRow(nodes)).slice(-3)).toEqual([state, ...cells]);
+    expect(await shown('status', nodes)).toContain(`\npool gpu: kubelet ${cells.join('; OS ')}\n`);
   });
 
   it('shows them for each node in the wide table', async () => {
@@ -89,7 +90,7 @@ describe("before the first node is updated, the agents' Secret", () => {
     if (text !== undefined) shoot.cluster.store.put(resources.secrets, { metadata, data: { 'osc.yaml': btoa(text) } });
     const { stdout, stderr } = await shoot.inplace('status');
     await shoot.stop();
-    expect([stdout.split('\n')[1]?.split(/ {3,}/).slice(-2), stderr]).toEqual([cells, '']);
+    expect([/: kubelet (.*); OS (.*)/.exec(stdout)?.slice(1), stderr]).toEqual([cells, '']);
   });
 });
 

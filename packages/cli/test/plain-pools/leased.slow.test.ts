@@ -60,12 +60,12 @@ describe('a pool under runNodeRollout with a failed node', () => {
   it('is shown and steered, and the other commands say why they do not apply', async () => {
     const cases = [
       ['status', 0, 'the disk is full'],
-      ['explain m2', 0, 'its pool needs a person (FAILED): on m1, the disk is full'],
-      ['status --wait', 1, 'the pool needs a person (FAILED)'],
+      ['explain m2', 0, 'its pool needs manual action (FAILED): on m1, the disk is full'],
+      ['status --wait', 1, 'the pool needs manual action (FAILED)'],
       ['status -o html', 0, '0 of 2 up to date'],
-      ['explain metal', 0, 'next steps: a person has to act first'],
+      ['explain metal', 0, 'needs manual action (FAILED)'],
       ['explain m1', 0, 'run kubectl inplace retry m1'],
-      ['plan', 0, 'pool metal needs a person (FAILED)'],
+      ['plan', 0, 'pool metal needs manual action (FAILED)'],
       ['simulate', 0, 'No node would be updated.'],
       ['drain-check metal', 0, 'Checked 2 nodes.'],
       ['select m2 --yes', 1, 'selects its nodes automatically'],

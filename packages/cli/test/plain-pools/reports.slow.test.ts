@@ -41,8 +41,8 @@ describe.each([
   ['files', fromFiles],
 ])('InPlacePools from %s', (_, run) => {
   it.each([
-    ['status', /workers +Auto +6 +1 +1 +1 +2 +Failed +1.33.4 +Debian 12 +v2\n/],
-    ['status', /h1 +hand +Candidate +false +MANUAL +waiting to be selected; run kubectl inplace select h1\n/],
+    ['status', /workers +Auto +6 +1 +1 +1 +2 +Failed\n.*\npool workers: target v2; kubelet 1.33.4; OS Debian 12\n/s],
+    ['status', /MANUAL: h1\n +waiting to be selected; run kubectl inplace select h1\n/],
     ['status workers -o wide', /w5 +workers +<none> +1.33.4 +Debian 12 +error +Idle +false +HOST_ERROR/],
     ['status hand -o name', /^node\/both\nnode\/h1\n$/],
     ['status workers -o yaml', /inPlacePool:\n +target: v2\n/],

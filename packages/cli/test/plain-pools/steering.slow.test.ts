@@ -33,7 +33,7 @@ it.each([
   ['set-aside w2 --because repair', 'node/w2 set aside as repair', 'w2', 'SET_ASIDE: '],
   ['set-aside both --because repair --pool hand', 'node/both set aside as repair', 'h1', ': Candidate'],
   ['pause workers', 'inplacepool/workers paused', 'w1', 'PAUSED: '],
-  ['pause workers --dry-run=server', 'inplacepool/workers paused (server dry run)', 'workers', 'selection: N'],
+  ['pause workers --dry-run=server', 'inplacepool/workers paused (server dry run)', 'w1', 'NO_FREE_SLOT: '],
 ])('%s prints "%s"', async (line, result, subject, explained) => {
   expect(await run(line)).toEqual({ code: 0, stdout: `${result}\n`, stderr: '' });
   expect((await run(`explain ${subject}`)).stdout).toContain(explained);

@@ -98,7 +98,7 @@ describe.each([
     expect(await run(command)).toEqual(printed('set aside as accepted'));
     const after = await explain();
     expect(after).toContain('set-aside apps/shop --undo');
-    expect(after).not.toMatch(/PODS_NOT_STARTING|needs a person/);
+    expect(after).not.toMatch(/PODS_NOT_STARTING|needs manual action/);
     expect(await run(command)).toEqual(printed('unchanged'));
 
     expect(await run('set-aside apps/shop --undo')).toEqual(printed('counts again'));

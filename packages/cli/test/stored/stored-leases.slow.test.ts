@@ -75,7 +75,7 @@ describe('a rollout of 1330c7a with the time zone BST, which it took for Dhaka',
     expect(readConductorRecord(lease())).toMatchObject({ value: { policy: { window, timeZone: 'BST', soak: '1h' } } });
     for (const command of ['status gpu', 'simulate gpu', 'simulate gpu -o html']) {
       const { code, stdout, stderr } = await shoot.run(command, at('13:20'));
-      expect([code, stdout + stderr]).toEqual([0, expect.stringMatching(/BST is ambiguous.*Europe\/London/)]);
+      expect([code, stdout + stderr]).toEqual([0, expect.stringMatching(/BST is ambiguous.*Europe\/London/s)]);
     }
     expect((await shoot.run('status gpu -o html', at('13:20'))).code).toBe(0);
   });

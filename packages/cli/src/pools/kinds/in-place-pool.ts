@@ -182,5 +182,5 @@ function recording(pool: InPlacePool, status: InPlacePoolStatus): readonly Decis
   if (status.record === pool.status?.record) return [];
   const address = { store: 'target', resource: resources.inPlacePools, object: { name: nameOf(pool) }, subresource: 'status' } as const;
   const writes: readonly Write[] = [{ ...address, verb: 'patch', type: 'merge', body: { status } }];
-  return [{ kind: 'record', subject: `InPlacePool/${nameOf(pool)}`, why: 'its slots or progress changed', writes }];
+  return [{ kind: 'record', subject: `InPlacePool/${nameOf(pool)}`, why: 'the state of the rollout changed', writes }];
 }

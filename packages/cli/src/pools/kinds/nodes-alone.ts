@@ -14,8 +14,8 @@ const assumptions: Readonly<Record<string, string>> = {
 };
 
 export const hiddenLease = {
-  detail: "you may not read the conductor's Lease, so soaks and nodes that are worse, lost or set aside are not shown",
-  help: 'ask for the right to get Leases in kube-system',
+  detail: 'you may not read the Lease of roll, so soaks and nodes that are degraded, lost or set aside are not shown',
+  help: 'ask for the RBAC permission to get Leases in kube-system',
 };
 
 export const emptyPool = (name: string): NodePool => ({
@@ -33,7 +33,7 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
     if (source.isRolling && facts.lease === undefined && command in assumptions)
       return `no machines are visible, so ${assumptions[command]}`;
     const isWide = command === 'status' && flags.output === 'wide';
-    return isWide ? "no machines are visible, and nodes do not show a pool's strategy, limit or timeouts" : undefined;
+    return isWide ? "no machines are visible, and nodes do not show a pool's strategy, maxUnavailable or timeouts" : undefined;
   }
   const pool: Pool = {
     ...{ name, kind: undefined, namespace: '', isAuto: undefined, mayBeConducted: true },

@@ -1,0 +1,119 @@
+// Why the nodes of a pool wait: each cause once with its nodes, and each piece of advice once, after its causes.
+import { listed } from '@gardener-inplace/api/helpers';
+import { holdsSlot } from '@gardener-inplace/node-state';
+import type { Blocker, BlockerAction, NodeReport } from '@gardener-inplace/rollout';
+import type { ReportedPool } from '../pools/pool.js';
+import { helpOf, sentenceKeyOf } from './advice.js';
+import { adviceForNeed, needLines, reasonOf, waitLines } from './pool-report.js';
+import { shorten } from './sanitize.js';
+import { counted, grouped, withoutNodeName } from './summarize.js';
+import { textWidth } from './wrap.js';
+
+interface Reason {
+  readonly names: readonly string[];
+  readonly cause: string;
+  readonly help: string;
+}
+
+type Nodes = readonly [NodeReport, ...NodeReport[]];
+
+export const displayName = ({ node, machine }: NodeReport): string => node || machine;
+
+const nameOf = ({ node, missingNode = node }: NodeReport): string => missingNode;
+const namesOf = (nodes: readonly NodeReport[]): readonly string[] => nodes.map((node) => nameOf(node) || node.machine);
+
+const urgencyOf = ({ phase, waitsFor }: NodeReport): number =>
+  phase === 'Failed' || waitsFor === 'OVERDUE' ? 2 : Number(phase === 'Selected' || holdsSlot(phase));
+
+/** A node that is up to date may have more to say, such as that it is held. */
+const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
+  waitsFor === 'IDLE' || (waitsFor === 'DONE' && ['up to date', 'updated'].includes(blocker.cause));
+
+/**
+ * What the pool needs, then its nodes by their code, the most urgent first.
+ *
+ * @param mostCauses for each code and at least 2, so that the length does not depend on the number of nodes
+ */
+export function reasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
+  const open = pool.report.nodes.filter((node) => !isSaidByCode(node));
+  const byCode = grouped(open, reasonOf).toSorted((a, b) => urgencyOf(b[0]) - urgencyOf(a[0]) || a.length - b.length);
+  const sections = byCode.map((nodes) => {
+    const groups = byCause(nodes);
+    const reasons = groups.slice(0, mostCauses).map((same) => reasonFor(same, pool));
+    return { heading: headingOf(nodes), reasons, left: groups.slice(mostCauses).flat().length };
+  });
+  // Codes with the same single reason share it, as a lost node does with the nodes that wait for it.
+  const joined = grouped(sections, ({ heading, reasons: [first, second] }) => (second ? heading : `${first?.cause}; ${first?.help}`));
+  const shown: Reason[] = [];
+  const lines: string[] = [];
+  for (const same of joined) {
+    const [{ reasons, left }] = same;
+    lines.push(...same.map(({ heading }) => heading), ...causeLines(reasons, shown));
+    if (left > 0) lines.push(`  and ${counted(left, 'more node')}; use -o wide to list them all`);
+    shown.push(...reasons);
+  }
+  return [...[...needOf(pool, shown), ...waitLines(pool)].map((line) => `pool ${pool.pool} ${line}`), ...lines];
+}
+
+/** The largest group comes first. Causes that differ only in the name of their own node count as one, unless each has a command. */
+function byCause(nodes: Nodes): readonly Nodes[] {
+  function keyOf([node]: Nodes): string {
+    const { action, cause, help } = node.blocker;
+    return action === undefined ? `${withoutNodeName(cause, nameOf(node))}; ${help}` : sentenceKeyOf(node);
+  }
+  const joined = grouped(grouped(nodes, sentenceKeyOf), keyOf).map(([first, ...others]): Nodes => [...first, ...others.flat()]);
+  return joined.toSorted((a, b) => b.length - a.length);
+}
+
+const narrowTerminal = 80;
+
+function headingOf(nodes: Nodes): string {
+  const names = namesOf(nodes);
+  const headings = [8, 5, 3, 2, 1].map((count) => `${reasonOf(nodes[0])}: ${listed(names, count)}`);
+  return headings.find(({ length }) => length <= narrowTerminal) ?? headings.at(-1)!;
+}
+
+function reasonFor(nodes: Nodes, pool: ReportedPool): Reason {
+  const [{ blocker }] = nodes;
+  const isSame = nodes.every((node) => node.blocker.cause === blocker.cause);
+  const cause = isSame ? blocker.cause : withoutNodeName(blocker.cause, nameOf(nodes[0]));
+  return { names: namesOf(nodes), cause, help: sharedHelp(blocker, nodes, pool) };
+}
+
+const takesSeveralNodes: readonly BlockerAction['type'][] = ['retry', 'release', 'deselect', 'inspect'];
+
+/** Nodes that need the same command get one command, even if their causes differ. */
+function sharedHelp(blocker: Blocker, nodes: readonly NodeReport[], { report, advice }: ReportedPool): string {
+  const { action, cause } = blocker;
+  const isNeed = cause === report.poolStatus.needsPerson?.cause;
+  if (action?.node === undefined || !takesSeveralNodes.includes(action.type))
+    return helpOf(blocker, isNeed ? adviceForNeed(advice) : advice, nodes.map(nameOf));
+  const alike = report.nodes.filter((node) => {
+    const own = node.blocker.action;
+    return own?.node === nameOf(node) && own.type === action.type && own.intro === action.intro;
+  });
+  return helpOf(blocker, advice, alike.map(nameOf));
+}
+
+function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): readonly string[] {
+  return grouped(reasons, ({ help }) => help).flatMap((same) => {
+    const [{ help }] = same;
+    const causes = same.map(({ names, cause }) => `  ${reasons.length > 1 ? `${listed(names)}: ` : ''}${shorten(cause)}`);
+    // A command names its subject. Advice such as "check its kubelet" means other nodes under each code.
+    if (help.includes('kubectl ') && earlier.some((reason) => reason.help === help)) return causes;
+    const sentence = `${causes[0]}; ${help}`;
+    return causes.length === 1 && sentence.length <= textWidth ? [sentence] : [...causes, `  ${help}`];
+  });
+}
+
+/** Leaves out what the lines of the nodes say. */
+function needOf(pool: ReportedPool, shown: readonly Reason[]): readonly string[] {
+  const need = pool.report.poolStatus.needsPerson;
+  if (need === undefined) return [];
+  const title = `needs manual action (${need.code})`;
+  const whole = needLines(pool, pool.report.nodes);
+  if (whole.length === 0) return [title];
+  const help = sharedHelp(need, [], pool);
+  if (!shown.some((reason) => reason.help === help)) return whole;
+  return [shown.some(({ cause }) => cause === need.cause) ? title : `${title}: ${shorten(need.cause)}`];
+}
