@@ -116,7 +116,7 @@ spec:
                     - rule: size(self) == 0 || self[0] != ''
                       message: must start with a program
                 prepare:
-                  description: Command that downloads what the update needs, before the node is cordoned. It must be safe to repeat.
+                  description: Command that downloads what the update needs while the node is in service. It does not wait for the maintenance window, so it can run days before the drain. It must be safe to repeat.
                   type: array
                   items:
                     type: string

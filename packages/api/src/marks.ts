@@ -169,7 +169,10 @@ export const marks = {
   taintsBefore: 'inplace.gardener.cloud/taints-before',
   /** Node annotation, set by the node agent. Says in words which changes wait for the drain, or why a config cannot be applied. */
   heldBack: 'inplace.gardener.cloud/held-back',
-  /** Node annotation, set by the node agent. Whether the agent has downloaded what the update needs, or why not, as JSON. */
+  /**
+   * Node annotation, set by the node agent. Whether the agent has downloaded what the update needs, or why not, as JSON. The `state` is
+   * `waiting`, `staging`, `staged`, `skipped` or `failed`.
+   */
   staging: 'inplace.gardener.cloud/staging',
   /**
    * Node annotation, set by the controller. Asks the agent to download what the update needs at once, including the operating system. The

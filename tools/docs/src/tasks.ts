@@ -77,7 +77,7 @@ export function withSamplePool(page: Page, pages: readonly Page[]): Page {
 
 /** What a reader does who follows every task of the manual. The pool must then be valid, without a warning. */
 export function allTasks(pages: readonly Page[]): Block[] {
-  const code = `kubectl inplace validate -f ${sample.file} 2>&1 | diff - <(echo 'inplacepool/reboot valid')`;
+  const code = `kubectl inplace validate -f ${sample.file} 2>&1 | sed '/^note:/d' | diff - <(echo 'inplacepool/reboot valid')`;
   const tasks = blocksOf(pages)
     .map(({ block }) => block)
     .filter(isTask);

@@ -24,7 +24,10 @@ export interface InPlacePoolSpec {
   readonly kubernetesVersion?: string;
   /** Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing. */
   readonly upToDate: readonly string[];
-  /** Command that downloads what the update needs, before the node is cordoned. It must be safe to repeat. */
+  /**
+   * Command that downloads what the update needs while the node is in service. It does not wait for the maintenance window, so it can run
+   * days before the drain. It must be safe to repeat.
+   */
   readonly prepare?: readonly string[];
   /** Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`. */
   readonly apply?: readonly string[];

@@ -34,7 +34,7 @@ export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s
 "kubernetesVersion":{"description":"The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands get it in `KUBERNETES_VERSION`.","type":"string","maxLength":64,"pattern":"^v?(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}(-[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?(\\+[0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?$"},
 "upToDate":{"description":"Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing.","type":"array",
 "items":{"type":"string","maxLength":65536,"pattern":"^[^\\x00]*$"},"minItems":1,"maxItems":100,"x-kubernetes-validations":[{"rule":"size(self) == 0 || self[0] != ''","message":"must start with a program"}]},
-"prepare":{"description":"Command that downloads what the update needs, before the node is cordoned. It must be safe to repeat.","type":"array",
+"prepare":{"description":"Command that downloads what the update needs while the node is in service. It does not wait for the maintenance window, so it can run days before the drain. It must be safe to repeat.","type":"array",
 "items":{"type":"string","maxLength":65536,"pattern":"^[^\\x00]*$"},"minItems":1,"maxItems":100,"x-kubernetes-validations":[{"rule":"size(self) == 0 || self[0] != ''","message":"must start with a program"}]},
 "apply":{"description":"Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`.","type":"array",
 "items":{"type":"string","maxLength":65536,"pattern":"^[^\\x00]*$"},"minItems":1,"maxItems":100,"x-kubernetes-validations":[{"rule":"size(self) == 0 || self[0] != ''","message":"must start with a program"}]},

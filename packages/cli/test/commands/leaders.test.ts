@@ -55,7 +55,7 @@ describe('where machine-controller-manager leads', () => {
     expect((await landscape.inplace('status')).stdout).toContain('pool workers is led by machine-controller-manager\n');
     const { stdout } = await landscape.inplace('explain', 'workers');
     expect(stdout).toContain('  led by machine-controller-manager\n');
-    expect(stdout).toContain('machine-controller-manager selects no more nodes while these are away: workers-1 (failed)');
+    expect(stdout).toContain('machine-controller-manager selects no more nodes while these are unavailable: workers-1 (failed)');
     expect(stdout).not.toContain('next steps');
   });
 

@@ -41,7 +41,7 @@ describe('simulate', () => {
   });
 
   it.each([
-    ['hand', 'maxUnavailable: 0', 'the limit is 0; raise maxUnavailable'],
+    ['hand', 'maxUnavailable: 0', 'maxUnavailable is 0; raise maxUnavailable'],
     ['auto', 'maxUnavailable: 0', 'which automatic pools treat as 1'],
     ['hand', 'excludedDays: [2026-01-01/2036-01-01]', 'exclude fewer days'],
     ['auto', 'window: shoot\nexcludedDays: [2026-01-01/2036-01-01]', 'exclude fewer days'],
@@ -52,7 +52,7 @@ describe('simulate', () => {
 
   it('says on the page why no node starts', async () => {
     expect((await landscape.inplace('simulate', 'hand', '--max-unavailable', '0', '-o', 'html')).stdout).toContain(
-      'hand-1: the limit is 0',
+      'hand-1: maxUnavailable is 0',
     );
   });
 

@@ -81,11 +81,11 @@ it('makes up the hook of a run that was killed, and reveals no address, query or
     ['hook chat before node/a called: answered 200', 'hook chat after node/a called: answered 200'],
   ]);
   expect(received.filter((line) => !line.startsWith('/'))).toEqual([
-    'The update of node a in pool gpu is about to start. No other node is away.',
-    'The update of node a in pool gpu is about to start. No other node is away.',
-    'The update of node a in pool gpu has finished. No other node is away.',
-    'The update of node b in pool gpu is about to start. No other node is away.',
-    'The update of node b in pool gpu has finished. No other node is away.',
+    'The update of node a in pool gpu is about to start. No other node is out of service.',
+    'The update of node a in pool gpu is about to start. No other node is out of service.',
+    'The update of node a in pool gpu has finished. No other node is out of service.',
+    'The update of node b in pool gpu is about to start. No other node is out of service.',
+    'The update of node b in pool gpu has finished. No other node is out of service.',
   ]);
   expect(JSON.stringify([shown, next])).not.toMatch(new RegExp(`hidden|${url}|console|ops/calls`));
 });

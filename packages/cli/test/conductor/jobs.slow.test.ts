@@ -43,12 +43,12 @@ it('closes the node, and cordons it once its job has ended', async () => {
 
 it.each(['SIGINT', 'SIGTERM'] as const)('opens the node at %s', async (signal) => {
   expect([await stopped(signal), taints(), shoot.selections]).toEqual([130, [dedicated], []]);
-  expect((await shoot.run('status gpu')).stdout).not.toContain('closed to new pods by');
+  expect((await shoot.run('status gpu')).stdout).not.toContain('tainted NoSchedule by');
 });
 
 it('after a kill, status shows the closed node, and the next run opens it if it is not wanted', async () => {
   expect([await stopped('SIGKILL'), taints()]).toEqual([null, [dedicated, ownTaint]]);
-  expect((await shoot.run('status gpu')).stdout).toContain('closed to new pods by inplace-conductor-gpu: a');
+  expect((await shoot.run('status gpu')).stdout).toContain('tainted NoSchedule by inplace-conductor-gpu: a');
   await shoot.run('hold a');
   expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 3, stdout: expect.stringContaining('node/a untainted') });
   expect(taints()).toEqual([dedicated]);
@@ -71,7 +71,7 @@ it('warns once and goes on if it may not close nodes', async () => {
   const match = { verb: 'patch', resource: 'nodes' } as const;
   shoot.cluster.faults.add({ match, effect: { type: 'error', code: 403, message: 'the conductor may not change spec' }, times: 1 });
   let minutes = 0;
-  const stdout = { write: (line: string) => line.includes('has its turn') && ((minutes = 60), putJob('Pending')) };
+  const stdout = { write: (line: string) => line.includes('is next') && ((minutes = 60), putJob('Pending')) };
   const { code, stderr } = await shoot.run('roll gpu --yes', { stdout, now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)) });
   expect([code, shoot.selections, stderr.match(/may not close node a/g)?.length]).toEqual([0, ['a'], 1]);
 });

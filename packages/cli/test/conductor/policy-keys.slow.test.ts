@@ -6,7 +6,7 @@ import { type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 describe('a key that has no effect for the conductor', () => {
   const options = { stdin: 'owner: me\ntaintAfterUpdate: false\n' };
-  const warning = 'owner has no effect: the conductor cordons under the name of its Lease; remove it from the policy\n';
+  const warning = 'owner has no effect: kubectl inplace roll cordons under the name of its Lease; remove it from the policy\n';
 
   let shoot: ShootCluster;
   beforeEach(async () => void (shoot = await startShootCluster(['a'])));

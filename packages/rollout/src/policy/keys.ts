@@ -166,7 +166,7 @@ export const policyKeys = {
   },
   vocabulary: {
     value: oneOf('gep', 'shipped'),
-    help: 'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`).',
+    help: 'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Do not use `gep` beside dependency-watchdog, which would not see that a node is being updated.',
     default: 'shipped',
     otherwise: 'in an InPlacePool `gep`, elsewhere `shipped`',
     isResolved: true,

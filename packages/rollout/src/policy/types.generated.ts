@@ -109,8 +109,9 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly manualMaximumParallel?: number;
   /**
-   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`).
-   * Default: in an InPlacePool `gep`, elsewhere `shipped`. No effect for `roll`.
+   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Do
+   * not use `gep` beside dependency-watchdog, which would not see that a node is being updated. Default: in an InPlacePool `gep`,
+   * elsewhere `shipped`. No effect for `roll`.
    */
   readonly vocabulary?: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. Not allowed in an InPlacePool. Default: `gardener-inplace`. No effect for `roll`. */
@@ -215,7 +216,10 @@ export interface CanonicalPolicy extends PoolPolicy {
 export interface ResolvedPolicy extends CanonicalPolicy {
   /** Order in which nodes are updated. Names break ties. */
   readonly order: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
-  /** Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). */
+  /**
+   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Do
+   * not use `gep` beside dependency-watchdog, which would not see that a node is being updated.
+   */
   readonly vocabulary: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. Not allowed in an InPlacePool. */
   readonly owner: string;

@@ -68,7 +68,7 @@ export async function metrics(): Promise<Generated> {
 
       A \`reason\` is a [reason code](codes.md#why-a-node-or-pool-waits), such as \`SOAKING\` or \`WINDOW_CLOSED\`. A series with a \`reason\`
       has the value 1, and exists only while that reason applies. A healthy rollout has reasons too, so alert only on
-      \`gardener_inplace_pool_problem\` and on failed nodes.`),
+      \`gardener_inplace_rollout_needs_person\` and on failed nodes.`),
     ['### States of a node'],
     prose(`\`gardener_inplace_node_reason\` has no series for a node that only waits for its update, or for a pool that is done. Its label
       \`state\` has one of the following values. A pool has at most 100 series for \`updating\` and \`unavailable\`.`),
