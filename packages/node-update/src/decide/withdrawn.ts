@@ -1,4 +1,5 @@
 // An update can take long, so both engines look at the Node again before a step that harms pods.
+// They see only its present state: an uncordon goes unnoticed if the controller has cordoned the node again by then.
 import type { Node } from '@gardener-inplace/api';
 import { type Order, orderView } from '@gardener-inplace/node-state/agent';
 import type { Timeouts } from '../settings.js';

@@ -32,7 +32,10 @@ const reportLifetime = 24 * 60 * minute;
 /** How long a restarted kubelet may take to report its version. */
 const kubeletDelay = 5 * minute;
 
-/** An agent may be busy with `upToDate` for two minutes. */
+/**
+ * How long an agent has to confirm that its node is next. It may be busy with `upToDate` for two minutes. A drain is wasted without an
+ * agent, so no pod is evicted until it confirms. After this time the node is uncordoned, and other nodes go first.
+ */
 const answerDelay = 3 * minute;
 
 /** A node's answer, or why there is none. */
