@@ -135,7 +135,7 @@ function refuseShortWorkload(call: Call, loaded: LoadedPools, name: string, now:
     throw new Problem('NODE_UNKNOWN', {
       where: subjectOf(name),
       detail: `nothing has this name, but the workload ${workload} has failed in pool ${pool}`,
-      help: `to accept the version all the same, run ${advice.commands.setAside(workload, 'accepted', pool)}`,
+      help: `to accept the version anyway, run ${advice.commands.setAside(workload, 'accepted', pool)}`,
     });
   }
 }

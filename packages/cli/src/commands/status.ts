@@ -70,8 +70,9 @@ function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]):
   const width = stdout.columns || 80;
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
   if (isLarge && (stdout.isTTY || flags.watch)) return [...summaryBlocks(pools, width), ['Use -o wide to list every node.']];
-  if (!stdout.isTTY || !flags.watch) return statusBlocks(pools);
+  if (!stdout.isTTY) return statusBlocks(pools);
   const tables = statusBlocks(pools, width);
+  if (!flags.watch) return tables;
   const lines = textOf(tables).trimEnd().split('\n');
   return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools, width);
 }

@@ -28,7 +28,7 @@ const fields = {
   pools: { type: 'array', items: poolName, description: 'Manual pools, separated by commas.' },
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
-const format = defineConfig<Options>(configTypes.object('Options of the conductor.', fields, ['image', 'namespace', 'pools']));
+const format = defineConfig<Options>(configTypes.object('Options of the roll Deployments.', fields, ['image', 'namespace', 'pools']));
 
 /** One Deployment per pool, so that each has its own policy and can be removed by itself. */
 export async function conductor(call: Call): Promise<readonly Manifest[]> {

@@ -1,7 +1,7 @@
 // Why the nodes of a pool wait: each cause once with its nodes, and each piece of advice once, after its causes.
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import type { Blocker, BlockerAction, NodeReport } from '@gardener-inplace/rollout';
+import type { Blocker, NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { helpOf, sentenceKeyOf } from './advice.js';
 import { adviceForNeed, needLines, reasonOf, waitLines } from './pool-report.js';
@@ -39,7 +39,7 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
   const byCode = grouped(open, reasonOf).toSorted((a, b) => urgencyOf(b[0]) - urgencyOf(a[0]) || a.length - b.length);
   const sections = byCode.map((nodes) => {
     const groups = byCause(nodes);
-    const reasons = groups.slice(0, mostCauses).map((same) => reasonFor(same, pool));
+    const reasons = joinEqual(groups.slice(0, mostCauses).map((same) => reasonFor(same, pool)));
     return { heading: headingOf(nodes), reasons, left: groups.slice(mostCauses).flat().length };
   });
   // Codes with the same single reason share it, as a lost node does with the nodes that wait for it.
@@ -49,7 +49,7 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
   for (const same of joined) {
     const [{ reasons, left }] = same;
     lines.push(...same.map(({ heading }) => heading), ...causeLines(reasons, shown));
-    if (left > 0) lines.push(`  and ${counted(left, 'more node')}; use -o wide to list them all`);
+    if (left > 0) lines.push(`  for the causes of ${counted(left, 'more node')}, use -o wide`);
     shown.push(...reasons);
   }
   return [...[...needOf(pool, shown), ...waitLines(pool)].map((line) => `pool ${pool.pool} ${line}`), ...lines];
@@ -64,6 +64,10 @@ function byCause(nodes: Nodes): readonly Nodes[] {
   const joined = grouped(grouped(nodes, sentenceKeyOf), keyOf).map(([first, ...others]): Nodes => [...first, ...others.flat()]);
   return joined.toSorted((a, b) => b.length - a.length);
 }
+
+/** An unhealthy node can have the same reason as the nodes that wait for it. */
+const joinEqual = (reasons: readonly Reason[]): readonly Reason[] =>
+  grouped(reasons, ({ cause, help }) => `${cause}; ${help}`).map((same) => ({ ...same[0], names: same.flatMap(({ names }) => names) }));
 
 const narrowTerminal = 80;
 
@@ -80,13 +84,11 @@ function reasonFor(nodes: Nodes, pool: ReportedPool): Reason {
   return { names: namesOf(nodes), cause, help: sharedHelp(blocker, nodes, pool) };
 }
 
-const takesSeveralNodes: readonly BlockerAction['type'][] = ['retry', 'release', 'deselect', 'inspect'];
-
-/** Nodes that need the same command get one command, even if their causes differ. */
+/** Failed nodes get one command to retry them, even if their causes differ. */
 function sharedHelp(blocker: Blocker, nodes: readonly NodeReport[], { report, advice }: ReportedPool): string {
   const { action, cause } = blocker;
   const isNeed = cause === report.poolStatus.needsPerson?.cause;
-  if (action?.node === undefined || !takesSeveralNodes.includes(action.type))
+  if (action?.node === undefined || action.type !== 'retry')
     return helpOf(blocker, isNeed ? adviceForNeed(advice) : advice, nodes.map(nameOf));
   const alike = report.nodes.filter((node) => {
     const own = node.blocker.action;

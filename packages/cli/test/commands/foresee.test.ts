@@ -22,7 +22,7 @@ describe('explain', () => {
       '  machine: machine-hand-1, outdated',
       '  possible transitions:',
     ]);
-    expect(all).toContain('    user-selected by user: Selected; in a manual pool a person chooses the node');
+    expect(all).toContain('    user-selected by user: Selected; in a manual pool a user chooses the node');
   });
 
   it('tells where a pool stands and what is decided now', async () => {

@@ -76,6 +76,21 @@ it('gives different failures one command, after their causes', async () => {
   );
 });
 
+it('does not advise releasing a node that is held for another reason', async () => {
+  landscape = await after(inPlace(), 'hold os-1 os-2 --reason migration', 'hold os-3 --reason forensics')();
+  expect(commandsIn(await output('status'))).toEqual(['kubectl inplace release os-1 os-2', 'kubectl inplace release os-3']);
+});
+
+it('wraps sentences on a terminal, but not in a pipe', async () => {
+  const message = 'the mirror is down '.repeat(8).trim();
+  landscape = await after(inPlace({}, 1), failsWith('os-1', message))();
+  let shown = '';
+  await landscape.inplaceWith({ stdout: { write: (text) => (shown += text), isTTY: true, columns: 100 } }, 'status');
+  expect(shown.split('\n').filter(({ length }) => length > 100)).toEqual([]);
+  expect(shown.replaceAll(/\s+/g, ' ')).toContain(message);
+  expect(await output('status')).toContain(message);
+});
+
 it('joins sentences that differ only in the name of their node', async () => {
   const pool = plainPool('os');
   landscape = await startPlainCluster([pool, plainNode('os-1', pool), plainNode('os-2', pool)]);
@@ -110,7 +125,7 @@ it('has a few short lines below the tables, however many nodes have failed or ar
   );
   landscape = await startPlainCluster([pool, ...nodes]);
   const below = (await output('status')).split('\n\n').slice(2).join('\n');
-  expect(below).toContain('and 495 more nodes; use -o wide');
+  expect(below).toContain('for the causes of 495 more nodes, use -o wide');
   expect(below.length).toBeLessThan(3000);
 });
 
