@@ -26,11 +26,14 @@ const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
   WHEN: call.when,
   OUTCOME: call.outcome ?? '',
   OTHERS_AWAY: String(call.othersAway),
-  TEXT: chatText(textOf(call)),
+  TEXT: textOf(call),
 });
 
+/** `TEXT` is meant for a chat, wherever it is written. */
+const sentValuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({ ...valuesOf(call), TEXT: chatText(textOf(call)) });
+
 /** Every variable is set, so that none is inherited from the hook that started this process. */
-export const environmentOf = (call: PoolCall): Readonly<Record<string, string>> => withOlderNames(valuesOf(call));
+export const environmentOf = (call: PoolCall): Readonly<Record<string, string>> => withOlderNames(sentValuesOf(call));
 
 /** What a value must not be or contain: it would end a quoted string, or be read as a path. */
 const unsafe = { url: /^\.\.?$/, query: /["'`\\\p{Cc}]/u, header: /[^ -~]/, argument: /\0/, script: /\0/ };
@@ -42,8 +45,7 @@ export const expand = (text: string, call: PoolCall, place: keyof typeof unsafe,
   replaceVariables(text, (name, written) => {
     // These two were always replaced in a script, and are harmless there.
     if (place === 'script' && written !== 'NODE' && written !== 'POOL') return undefined;
-    // A header takes only ASCII, which the text for a chat need not be.
-    const value = name === 'TEXT' && place === 'header' ? textOf(call) : valuesOf(call)[name]!;
+    const value = valuesOf(call)[name]!;
     const isName = name === 'NODE_NAME' || name === 'POOL';
     if (isName && !/^\w[\w.-]*$/.test(value)) throw new CallFailure(`cannot use this name for $(${written})`);
     if (value === '' && call.kind === 'check') throw new CallFailure(`has no value for $(${written})`);
@@ -52,7 +54,9 @@ export const expand = (text: string, call: PoolCall, place: keyof typeof unsafe,
     // In a regular expression, `1.34.3+k3s1` would not match itself.
     if (place === 'query' && isInPattern(text, written) && /[+*?()[\]{}|^$]/.test(value))
       throw new CallFailure(`cannot use the value of $(${written}) inside a pattern`);
-    return place === 'url' ? encodeURIComponent(value) : value;
+    // A header takes only ASCII, which the text for a chat need not be.
+    const sent = place === 'header' ? value : sentValuesOf(call)[name]!;
+    return place === 'url' ? encodeURIComponent(sent) : sent;
   });
 
 export function wordsOf(command: readonly string[], call: PoolCall): readonly string[] {
@@ -75,9 +79,9 @@ function fill(value: unknown, values: Readonly<Record<string, string>>): unknown
 /** Slack and Mattermost show the `text` of the default, and ignore the rest. */
 export function bodyOf(call: PoolCall): object {
   const { name, when, pool, node, target, othersAway, outcome, action } = call;
-  const values = valuesOf(call);
+  const values = sentValuesOf(call);
   if (action.body === undefined) return { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
-  const forChat = mapValues(values, (value, key) => (key === 'TEXT' ? value : chatText(value)));
+  const forChat = mapValues(valuesOf(call), chatText);
   return mapValues(action.body, (value, key) => fill(value, isShownInChat(key, action.notification === true) ? forChat : values));
 }
 

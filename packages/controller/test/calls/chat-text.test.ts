@@ -46,3 +46,8 @@ describe.each([
     expect(headersOf(hook({ headers: { title: '$(TEXT)' } }))['title']).toContain(target);
   });
 });
+
+it('a broken-up mention still passes where it may be read as code', () => {
+  const call = checkOf({}, { kind: 'hook', target: 'release @2' });
+  expect(wordsOf(['ssh', 'host', '$(TEXT)'], call).at(-1)).toContain('release @\u200B2');
+});
