@@ -160,7 +160,7 @@ export const policyKeys = {
   },
   manualMaximumParallel: {
     value: count(),
-    help: "Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node that you select.",
+    help: "Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you select.",
     otherwise: 'no limit',
     ignoredBy: { nodes: 'the pool is automatic' },
   },

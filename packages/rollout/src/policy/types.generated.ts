@@ -104,8 +104,8 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly failureBudget?: IntOrString;
   /**
-   * Maximum number of nodes that are updated at once in a manual pool. A provider's machine controller ignores it, and drains every node
-   * that you select. Default: no limit. No effect for automatic pools.
+   * Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers `maxUnavailable`. A provider's machine
+   * controller ignores it, and drains every node that you select. Default: no limit. No effect for automatic pools.
    */
   readonly manualMaximumParallel?: number;
   /**

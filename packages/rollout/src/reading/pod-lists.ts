@@ -68,6 +68,7 @@ export class PodLists {
 
   async readNodes(names: readonly string[]): Promise<void> {
     const unread = [...new Set(names)].filter((name) => !this.hasNode(name));
+    // For more than a third of the nodes, one list of all pods replaces a request for each node.
     if (unread.length > 1 && unread.length > this.nodeCount / 3) return this.readAll();
     const version = unread.length > fewNodes && { resourceVersion: '0' };
     // The first few show whether the lists are long enough to be compressed.

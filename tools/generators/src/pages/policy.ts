@@ -72,7 +72,8 @@ const shortNames = [
 
 /** What the general description of a field does not say about an InPlacePool. */
 const notesForInPlacePools: Readonly<Record<string, string>> = {
-  maxUnavailable: 'In an InPlacePool, the maximum is 200, a percentage is rounded down but not to zero, and `0` starts no update.',
+  maxUnavailable:
+    'Under `roll` and without Gardener, the maximum is 200, a percentage is rounded down but not to zero, and `0` starts no update.',
   window: 'An InPlacePool has no Shoot, so with `shoot` no update ever starts.',
   updateTimeout: 'In an InPlacePool, it limits `prepare`, and `apply` together with the reboot.',
   secret: "For an InPlacePool, it must be in the controller's namespace.",

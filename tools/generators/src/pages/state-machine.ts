@@ -26,10 +26,15 @@ const actors: Readonly<Record<Actor, string>> = {
   'machine-controller-manager': "Gardener's controller that selects nodes for their update.",
 };
 
+function whetherUnavailable(phase: Phase): string {
+  if (phase === 'Selected') return 'Only under `roll`';
+  return holdsSlot(phase) ? 'Yes' : 'No';
+}
+
 const phaseRow = (phase: Phase): readonly string[] => [
   `[\`${phase}\`](#${phase.toLowerCase()})`,
   sentence(phaseMeanings[phase]),
-  holdsSlot(phase) ? 'Yes' : 'No',
+  whetherUnavailable(phase),
   phase === 'Idle' ? '' : `\`${conditionReasonOf(phase)}\``,
 ];
 

@@ -90,7 +90,7 @@ export function podsNotReady({ context, progress: { unseenSince }, recovery }: O
     : undefined;
 }
 
-/** Waves cost time even without a pause: in a test with updates of mixed durations, a rollout in waves took 1.9 times as long. */
+/** Waves cost time even without a pause, because each wave waits for its slowest node. */
 export function pauseBetweenWaves({ context: { rules, time }, progress: { lastEndedAt } }: Observation): BlockerOfPolicy | undefined {
   if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause) return undefined;
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);

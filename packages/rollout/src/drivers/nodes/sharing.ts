@@ -148,7 +148,8 @@ export function sharingOf(
         const working = pools.filter((by, at) => comesBack(by && (by.used.get(names[at]!) ?? 'granted')));
         const behind = working.flatMap((by) => (by === self ? [] : by!.name));
         const users = names.map((each, at) => `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`);
-        const cause = `maxUnavailable (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
+        const key = of.limit === of.policy.manualMaximumParallel ? 'manualMaximumParallel' : 'maxUnavailable';
+        const cause = `${key} (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
         return { ...waitFor(names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause, working.length > 0), behind };
       };
     });
