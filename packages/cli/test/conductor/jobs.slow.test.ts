@@ -64,7 +64,7 @@ it('says so if it cannot open the node', async () => {
   const { signal, stdout } = interruptAt(closing);
   signal?.addEventListener('abort', () => shoot.cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500 } }));
   const { stderr } = await shoot.run('roll gpu --yes', { signal: signal!, stdout: stdout! });
-  expect(stderr).toContain('nodes of pool gpu may still be closed');
+  expect(stderr).toContain('nodes of pool gpu may still be tainted');
 });
 
 it('warns once and goes on if it may not close nodes', async () => {
@@ -73,7 +73,7 @@ it('warns once and goes on if it may not close nodes', async () => {
   let minutes = 0;
   const stdout = { write: (line: string) => line.includes('is next') && ((minutes = 60), putJob('Pending')) };
   const { code, stderr } = await shoot.run('roll gpu --yes', { stdout, now: () => new Date(Date.UTC(2026, 10, 30, 12, minutes)) });
-  expect([code, shoot.selections, stderr.match(/may not close node a/g)?.length]).toEqual([0, ['a'], 1]);
+  expect([code, shoot.selections, stderr.match(/may not taint node a/g)?.length]).toEqual([0, ['a'], 1]);
 });
 
 it.each(['client', 'server'])('closes nothing with --dry-run=%s', async (mode) => {

@@ -23,6 +23,6 @@ it('roll says to apply the manifests again if they forbid its exclusion label, a
     if (text.includes(effect.message)) interrupt.abort();
   };
   await shoot.run(['roll', 'gpu', '--yes', '--policy', policy], { signal: interrupt.signal, stderr: { write } });
-  expect(warnings).toMatch(/may not mark node a .*apply the manifests again/);
+  expect(warnings).toMatch(/may not label or annotate node a .*apply the manifests again/);
   expect(shoot.selections).toEqual([]);
 });
