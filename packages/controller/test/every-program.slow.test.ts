@@ -139,7 +139,7 @@ describe.each(programs)('%s', (program) => {
     await pool.start();
     await pool.wait(3);
     await pool.skip(52);
-    expect(await pool.gauges()).not.toContain('needs manual action');
+    expect(await pool.gauges()).not.toContain('needs a person');
     // The node is tried again after each of these.
     for (const minutes of [11, 11, 11]) await pool.skip(minutes);
     expect(eventsOf(pool).filter((event) => event.startsWith('Rollout'))).toEqual(['RolloutStarted', 'RolloutStopped']);
