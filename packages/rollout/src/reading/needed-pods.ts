@@ -16,7 +16,7 @@ import { crashedWithin, symptomOf } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
 import { PodLists, type PodSource, selected } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
-import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable, readWorkloads } from './related-pods.js';
+import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable, readUnplaced, readWorkloads } from './related-pods.js';
 
 export type { PodQuery, PodSource } from './pod-lists.js';
 
@@ -85,6 +85,8 @@ export async function readNeededPods(objects: Objects, question: PodQuestion, so
       .map(ownerOf),
   );
   for (const each of progress) await readEvicted(lists, each);
+  // A rollout does not end while a pod that it has moved waits for the scheduler.
+  if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0)) await readUnplaced(lists);
   const awaited = namespacesWithVerdicts(progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads));
   await lists.read(
     awaited.map((namespace) => selected(namespace, {})),
@@ -110,11 +112,11 @@ const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
 const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): readonly PoolNode[] =>
   members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
 
+const hasMovedPods = ({ progress }: Pool): boolean => progress.some(({ wasReady }) => wasReady !== undefined);
+
 /** The updated nodes. Once drains have moved pods, those count on nodes that have joined too. */
-function upToDate({ members, progress }: Pool): readonly PoolNode[] {
-  const hasMovedPods = progress.some(({ wasReady }) => wasReady !== undefined);
-  return members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (hasMovedPods || (updatedAt ?? marks.lastUpdate)));
-}
+const upToDate = (pool: Pool): readonly PoolNode[] =>
+  pool.members.filter(({ phase, marks, updatedAt }) => phase === 'Idle' && (hasMovedPods(pool) || (updatedAt ?? marks.lastUpdate)));
 
 /** The nodes of a rollout, and for a day those of the last one. */
 const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [

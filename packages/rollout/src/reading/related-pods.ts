@@ -78,6 +78,12 @@ export async function readEvicted(lists: PodLists, { workloads, workloadFacts = 
   );
 }
 
+/** The pods that have no node yet, with the others of their workloads, which show whether a drain has left the workload short. */
+export async function readUnplaced(lists: PodLists): Promise<void> {
+  await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName=' }]);
+  await readWorkloads(lists, lists.pods.filter(({ spec }) => !spec?.nodeName).map(ownerOf));
+}
+
 /**
  * Completes the updated nodes of which only failing pods have been read: either nothing starts there, or they would be mistaken for such
  * a node. Pending pods lead to those among the nodes that have not been read at all.

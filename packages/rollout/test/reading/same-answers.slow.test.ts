@@ -48,6 +48,8 @@ describe('the pods that a question needs', () => {
     });
     // A rare world: the reason of an idle node names the pods that a budget lacks.
     await fc.assert(property, { seed: -1_299_314_856, path: '89', numRuns: 1, endOnFailure: true });
+    // Another: only a pod without a node keeps the rollout from ending.
+    await fc.assert(property, { seed: -529_593_696, path: '193', numRuns: 1, endOnFailure: true });
     await fc.assert(property, { numRuns, endOnFailure: true });
     expect([...partial].filter(([, count]) => count <= numRuns / 2)).toEqual([]);
   });
