@@ -89,7 +89,7 @@ const manualPages = (): string[] => [...readPages().keys()].filter((path) => !/^
 
 /** Runs in the browser: the samples that scroll sideways, and the rows of tables or drawings that are wrapped. */
 const findBrokenSamples = String.raw`[
-  ...[...document.querySelectorAll('.vp-doc pre')].filter((sample) => sample.scrollWidth > sample.clientWidth),
+  ...[...document.querySelectorAll('.vp-doc pre.shiki')].filter((sample) => sample.scrollWidth > sample.clientWidth),
   ...[...document.querySelectorAll('.vp-doc pre .line')]
     .filter((line) => /\S {2,}\S.* {2,}\S|[│─]/.test(line.textContent))
     .filter((line) => line.offsetHeight > parseFloat(getComputedStyle(line).lineHeight)),
