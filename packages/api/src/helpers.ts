@@ -15,3 +15,6 @@ export {
   versionsText,
   withOlderNames,
 } from './helpers/variables.js';
+export { kindProblem, warnOfKind } from './input/kinds.js';
+export { warnOfDroppedFields } from './input/client-classes.js';
+export { offeredProfile } from './shoot/offered-profile.js';

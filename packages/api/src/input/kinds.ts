@@ -1,0 +1,52 @@
+// Most fields are optional, so a promise, a list or an object of another kind would pass for an empty object of the right one.
+import { isRecord } from '../values/record.js';
+import { fieldsOfClass } from './client-classes.js';
+import { warn } from './warn.js';
+
+interface Unchecked {
+  readonly kind?: unknown;
+  readonly then?: unknown;
+  readonly items?: unknown;
+  readonly spec?: { readonly template?: unknown; readonly jobTemplate?: unknown } | null;
+}
+
+/** The items of a Kubernetes list have no `kind`, but a client's class is named after it. */
+function kindOf(object: Unchecked): string | undefined {
+  if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
+  return fieldsOfClass(object)?.some(({ name }) => name === 'kind') ? /^V1(\D+)$/.exec(object.constructor.name)?.[1] : undefined;
+}
+
+function mistakeIn(value: unknown, kind: string): string | undefined {
+  if (typeof value === 'string' || ArrayBuffer.isView(value)) return 'text: parse it first';
+  if (typeof value !== 'object') return `a ${typeof value}`;
+  const object = value as Unchecked;
+  if (object.kind === kind) return undefined;
+  if (typeof object.then === 'function') return 'a promise: await it first';
+  if (Symbol.iterator in object || Array.isArray(object.items))
+    return kind === 'array' ? 'a list: pass its items' : 'a list: pass one of its items';
+  if (kind === 'Pod' && isRecord(object.spec?.template ?? object.spec?.jobTemplate)) return 'a workload: pass its pod template';
+  const found = kindOf(object) ?? kind;
+  return found === kind ? undefined : `the kind ${JSON.stringify(found.slice(0, 63))}`;
+}
+
+/**
+ * Says why a value cannot be an object of this kind, in words that follow "must be". Undefined if it may be one, also without a `kind`,
+ * and for `undefined` and `null`.
+ *
+ * @example kindProblem(Promise.resolve(node), 'Node') // 'a Node, not a promise: await it first'
+ */
+export function kindProblem(value: unknown, kind: string): string | undefined {
+  const mistake = value === undefined || value === null ? undefined : mistakeIn(value, kind);
+  return mistake && `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}, not ${mistake}`;
+}
+
+/**
+ * Calls `console.warn` if the value has a {@link kindProblem}. It is for functions whose result has no place for an error.
+ *
+ * @returns whether it has warned
+ */
+export function warnOfKind(value: unknown, kind: string): boolean {
+  const problem = kindProblem(value, kind);
+  if (problem !== undefined) warn(new TypeError(`expected ${problem}`));
+  return problem !== undefined;
+}
