@@ -1,4 +1,5 @@
-import type { CloudProfile, MachineDeployment, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
+import type { CloudProfile, Input, MachineDeployment, NamespacedCloudProfile, Shoot } from '@gardener-inplace/api';
+import { kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
 import {
   checkStructure,
   type FieldError,
@@ -13,7 +14,15 @@ import {
   validateMachineDeployment,
   validateNamespacedCloudProfile,
 } from '@gardener-inplace/validation';
-import { optionNames, optionsNow, type OptionsOf, refuseNearMisses, requireFunction, type ShootOptions } from './options.js';
+import {
+  optionNames,
+  optionsNow,
+  type OptionsOf,
+  refuseNearMisses,
+  requireFunction,
+  type ShootOptions,
+  unknownOptions,
+} from './options.js';
 import { type AdmissionRequest, allowed, type Handler, type Verdict, withWarnings } from './review.js';
 
 /** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
@@ -33,6 +42,14 @@ export interface AsyncShootHandlerOptions<Custom extends ShootRule = Rule<ShootU
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined | PromiseLike<CloudProfile | undefined>;
 }
 
+type Profile = Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
+
+/** What `shootHandler` takes: `AsyncShootHandlerOptions` with a lookup of either kind of profile. */
+interface AnyShootHandlerOptions extends Omit<ShootHandlerOptions<ShootRule>, 'cloudProfileOf'> {
+  /** Looks up the profile that a Shoot names, as the server stores it. If the result is undefined, see `shootHandler`. */
+  readonly cloudProfileOf: (shoot: Shoot) => Profile | PromiseLike<Profile>;
+}
+
 export const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
   operation === 'DELETE' || operation === 'CONNECT' || Boolean(subResource);
 
@@ -46,14 +63,14 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
  * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass. The
  * handler answers synchronously unless `cloudProfileOf` returns a promise. Here `now` defaults to the time of each request.
  *
- * If the profile is not found, a new Shoot and every change of the spec are refused, unless the Shoot is being deleted.
+ * If the profile is not found or cannot be used, a new Shoot and every change of the spec are refused, unless the Shoot is being deleted.
  *
  * ```ts
  * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });
  * ```
- * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys are ignored.
+ * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys get a warning in each answer.
  */
-export function shootHandler(options: AsyncShootHandlerOptions<ShootRule>): Handler {
+export function shootHandler(options: AnyShootHandlerOptions): Handler {
   const { cloudProfileOf, optionsOf = () => ({}), ...fixed } = options ?? {};
   requireFunction('cloudProfileOf', cloudProfileOf);
   requireFunction('optionsOf', optionsOf);
@@ -63,6 +80,7 @@ export function shootHandler(options: AsyncShootHandlerOptions<ShootRule>): Hand
     { shoot: null },
     optionsNow(() => fixed),
   );
+  const ignored = unknownOptions(fixed);
   return (request) => {
     if (passes(request)) return allowed;
     const shoot = (request.object ?? null) as Shoot;
@@ -70,10 +88,13 @@ export function shootHandler(options: AsyncShootHandlerOptions<ShootRule>): Hand
     const settings = { ...optionsNow(optionsOf, fixed), ...decoded };
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
-    const judge = (cloudProfile: unknown): Verdict => {
-      const { errors, refusedBy, warnings } = judgeShoot({ old, shoot, cloudProfile: cloudProfile ?? {} }, settings);
-      const isUnknown = !cloudProfile && (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
-      return withWarnings(answer(isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors), warnings);
+    const judge = (found: unknown): Verdict => {
+      const problem = kindProblem(offeredProfile(found), 'CloudProfile');
+      const isUsable = Boolean(found) && problem === undefined;
+      const { errors, refusedBy, warnings = [] } = judgeShoot({ old, shoot, cloudProfile: isUsable ? found : { spec: {} } }, settings);
+      const isUnknown = !isUsable && (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
+      const verdict = answer(isUnknown ? [unknownProfile('spec.cloudProfile', profileNameOf(shoot))] : errors);
+      return withWarnings(verdict, [...(problem ? [`cloudProfileOf must return ${problem}`] : []), ...ignored, ...warnings]);
     };
     // The lookup may have failed because the Shoot is malformed, which is then the better answer.
     const recover = (failure: unknown): Verdict => {

@@ -15,6 +15,12 @@ export function refuseNearMisses(options: unknown, known: readonly string[]): vo
   if (misspelt !== undefined) throw new TypeError(misspelt);
 }
 
+/** Warnings for the keys that are no near miss. Such a key may still have been meant to add a check. */
+export const unknownOptions = (options: object): readonly string[] =>
+  Object.entries(options)
+    .filter(([key, value]) => value !== undefined && !(optionNames as readonly string[]).includes(key))
+    .map(([key]) => `the option "${key}" is unknown, and has no effect`);
+
 export function requireFunction(name: string, value: unknown): void {
   if (typeof value !== 'function')
     throw new TypeError(`the option "${name}" ${value === undefined ? 'is required: pass' : 'must be'} a function`);

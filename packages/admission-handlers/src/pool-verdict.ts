@@ -1,6 +1,6 @@
 // The one verdict on an InPlacePool. It is here because it needs `validation` and `rollout`, and neither may carry the other's weight.
 import { type InPlacePool, type Input, isRecord, nearMisses } from '@gardener-inplace/api';
-import { sameContent } from '@gardener-inplace/api/helpers';
+import { sameContent, warnOfKind } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PolicyError } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import { type FieldError, type InPlacePoolReview, type InPlacePoolSurroundings, reviewInPlacePool } from '@gardener-inplace/validation';
@@ -29,6 +29,7 @@ export function judgeInPlacePool(
 ): InPlacePoolVerdict {
   const [misspelt] = nearMisses(options, ['old', 'pools', 'nodes', 'serverVersion', 'namespace'], 'option');
   if (misspelt !== undefined) throw new TypeError(`judgeInPlacePool: ${misspelt}`);
+  warnOfKind(options, 'set of options');
   const { old, ...surroundings } = options;
   const pool = old?.status ? { ...given, status: old.status } : given;
   const review = reviewWithPolicy(pool, surroundings);

@@ -86,9 +86,10 @@ describe('a mistake in the options', () => {
     expect(() => handler(request({ ...change, object }))).toThrow(message);
   });
 
-  it('is not an unknown key that resembles none', () => {
+  it('is not an unknown key that resembles none, which only gets a warning', () => {
     const options = { cloudProfileOf, logger: 1, optionsOf: () => ({ tenant: 'a' }) };
-    expect(shootHandler(options as never)(request(change))).toEqual({ allowed: true });
+    const warnings = ['the option "logger" is unknown, and has no effect'];
+    expect(shootHandler(options as never)(request(change))).toEqual({ allowed: true, warnings });
   });
 });
 

@@ -52,3 +52,21 @@ describe('shootHandler', () => {
     expect(() => shootHandler({ cloudProfile: profile } as never)).toThrow(/"cloudProfileOf" is required/);
   });
 });
+
+describe('shootHandler with a lookup that returns a NamespacedCloudProfile', () => {
+  const unmerged = { kind: 'NamespacedCloudProfile', spec: { parent: { kind: 'CloudProfile', name: 'metal' } } } as const;
+
+  it('judges by its status', () => {
+    const handler = shootHandler({ cloudProfileOf: () => ({ ...unmerged, status: { cloudProfileSpec: profile.spec } }) });
+    expect(handler(creation('2.0.0'))).toEqual({ allowed: true });
+    expect(handler(creation('1.0.0'))).toMatchObject({ allowed: false });
+  });
+
+  it('refuses a new Shoot until Gardener has merged it, but lets the finalizer of a stored one go', () => {
+    const handler = shootHandler({ cloudProfileOf: () => unmerged });
+    const request = creation('2.0.0');
+    const warnings = [expect.stringContaining('NamespacedCloudProfile')];
+    expect(handler(request)).toMatchObject({ allowed: false, warnings });
+    expect(handler({ ...request, operation: 'UPDATE', oldObject: request.object })).toEqual({ allowed: true, warnings });
+  });
+});

@@ -7,7 +7,7 @@ import {
   parseVersion,
   nearMisses,
 } from '@gardener-inplace/api';
-import { isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { isControlPlaneNode, selectsNode, warnOfKind } from '@gardener-inplace/api/helpers';
 import { type FieldError, runRules } from './rule.js';
 import { nodeVersionRules, noNodeDowngrade, noNodeMinorSkip, notAheadOfApiServer } from './rules/in-place-pool/node-versions.js';
 import { inPlacePoolRules } from './rules/in-place-pool/pool.js';
@@ -73,7 +73,8 @@ export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPla
   if (malformed.length > 0) return { errors: malformed, warnings: [], ...noRefusals };
 
   const { pools, serverVersion, namespace } = surroundings;
-  const nodes = (surroundings.nodes ?? []) as readonly Node[];
+  warnOfKind(surroundings, 'set of options');
+  const nodes = [...(surroundings.nodes ?? [])].filter((node) => !warnOfKind(node, 'Node')) as readonly Node[];
   const pool = withPlainSelector(given as InPlacePool);
   const name = pool.metadata?.name ?? '';
   const readable = (pools ?? []).filter((each) => checkStructure('InPlacePool', each, { unknownFields: 'ignore' }).length === 0);

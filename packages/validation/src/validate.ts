@@ -15,6 +15,7 @@ import { shootState, shootUpdate } from './model/shoot-update.js';
 import { runBlocks, type FieldError } from './rule.js';
 import { cloudProfileRules, namespacedCloudProfileRules } from './rules/cloud-profile.js';
 import { extensionState, operatingSystemConfigRules, workerRules } from './rules/extensions.js';
+import { kindErrors, readRequest } from './rules/kinds.js';
 import { machineDeploymentRules, machineDeploymentState } from './rules/machine-deployment.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
@@ -30,6 +31,8 @@ interface ShootValidationOptions extends ValidationOptions {
  * For a verdict, use `judgeShoot`, which also checks the structure and fills in defaults.
  */
 export function validateShootCreate(shoot: Input<Shoot>, options: ShootValidationOptions = {}): readonly FieldError[] {
+  const wrongKinds = kindErrors('Shoot', { shoot });
+  if (wrongKinds.length > 0) return wrongKinds;
   const state = shootState(shoot, options);
   return withProfileErrors(runBlocks(shootCreateRules, state, state.settings.strict), { operation: 'create', shoot }, options);
 }
@@ -46,6 +49,8 @@ export function validateShootCreate(shoot: Input<Shoot>, options: ShootValidatio
  * ```
  */
 export function validateShootUpdate(old: Input<Shoot>, shoot: Input<Shoot>, options: ShootValidationOptions = {}): readonly FieldError[] {
+  const wrongKinds = kindErrors('Shoot', { old, shoot });
+  if (wrongKinds.length > 0) return wrongKinds;
   const update = shootUpdate(old, shoot, options);
   return withProfileErrors(runBlocks(shootUpdateRules, update, update.settings.strict), { operation: 'update', old, shoot }, options);
 }
@@ -79,7 +84,9 @@ export function admitShoot(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   if (request?.operation !== 'delete') requireOptions('admitShoot', request, [], ['shoot', 'cloudProfile']);
-  const admission = shootAdmission(request, options);
+  const { cloudProfile, errors } = readRequest(request);
+  if (errors.length > 0 && request.operation !== 'delete') return errors;
+  const admission = shootAdmission({ ...request, cloudProfile }, options);
   return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
@@ -91,6 +98,8 @@ export function validateCloudProfile(
     readonly old?: Input<CloudProfile> | undefined;
   } = {},
 ): readonly FieldError[] {
+  const wrongKinds = kindErrors('CloudProfile', { profile, old: options?.old });
+  if (wrongKinds.length > 0) return wrongKinds;
   const state = profileState(profile, options);
   return runBlocks(cloudProfileRules, state, state.settings.strict);
 }
@@ -108,6 +117,9 @@ export function validateNamespacedCloudProfile(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateNamespacedCloudProfile', request, [], ['profile', 'parent']);
+  const { profile, old, parent } = request;
+  const wrongKinds = [...kindErrors('NamespacedCloudProfile', { profile, old }), ...kindErrors('CloudProfile', { parent })];
+  if (wrongKinds.length > 0) return wrongKinds;
   const state = namespacedProfileState(request, options);
   return runBlocks(namespacedCloudProfileRules, state, state.settings.strict);
 }
@@ -121,6 +133,8 @@ export function validateMachineDeployment(
   machineDeployment: Input<MachineDeployment>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
+  const wrongKinds = kindErrors('MachineDeployment', { machineDeployment });
+  if (wrongKinds.length > 0) return wrongKinds;
   const state = machineDeploymentState(machineDeployment, options);
   return runBlocks(machineDeploymentRules, state, state.settings.strict);
 }
@@ -131,7 +145,10 @@ export function validateWorkerResource(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateWorkerResource', request, [], ['worker']);
-  const state = extensionState(request.old, request.worker, options);
+  const { worker, old } = request;
+  const wrongKinds = kindErrors('Worker', { worker, old });
+  if (wrongKinds.length > 0) return wrongKinds;
+  const state = extensionState(old, worker, options);
   return runBlocks(workerRules, state, state.settings.strict);
 }
 
@@ -141,6 +158,9 @@ export function validateOperatingSystemConfig(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('validateOperatingSystemConfig', request, [], ['operatingSystemConfig']);
-  const state = extensionState(request.old, request.operatingSystemConfig, options);
+  const { operatingSystemConfig, old } = request;
+  const wrongKinds = kindErrors('OperatingSystemConfig', { operatingSystemConfig, old });
+  if (wrongKinds.length > 0) return wrongKinds;
+  const state = extensionState(old, operatingSystemConfig, options);
   return runBlocks(operatingSystemConfigRules, state, state.settings.strict);
 }

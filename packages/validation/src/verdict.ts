@@ -4,8 +4,9 @@ import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.
 import { admissionOf, isTouched } from './model/admission.js';
 import { isMembers, settingsOf, type Settings, type ValidationOptions } from './model/input.js';
 import { stateOf, updateOf, type ShootUpdate } from './model/shoot-update.js';
-import { readShoot } from './model/shoot.js';
+import { readShoot, type ShootView } from './model/shoot.js';
 import { runBlocks, runRules, type FieldError, type Rule, type Runnable } from './rule.js';
+import { kindErrors, otherProfile, readProfile, readRequest } from './rules/kinds.js';
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
 import { providerRules } from './rules/shoot/providers.js';
@@ -17,7 +18,10 @@ export interface ShootRequest {
   readonly shoot: unknown;
   /** The stored Shoot, or the manifest it was made from. */
   readonly old?: unknown;
-  /** The profile that the Shoot names. Without it, versions, images and machine types are not looked up. */
+  /**
+   * The profile that the Shoot names: a CloudProfile, or a NamespacedCloudProfile as the server stores it. Without it, versions, images and
+   * machine types are not looked up.
+   */
   readonly cloudProfile?: unknown;
 }
 
@@ -49,7 +53,7 @@ export interface ShootJudgement {
   readonly old: Shoot | undefined;
   /** Fields that the server fills in from the CloudProfile. They were not checked, because no profile was given. */
   readonly unresolved: readonly string[];
-  /** What may make the verdict wrong: a missing CloudProfile, a misspelt feature gate, an option of the wrong type. Otherwise absent. */
+  /** What may make the verdict wrong: a profile that is missing or has another name, an unknown key, a mistyped option. Otherwise absent. */
   readonly warnings?: readonly string[];
 }
 
@@ -67,7 +71,7 @@ interface Objects {
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```
  * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option or a member of the request is misspelt.
- * Other unknown keys are ignored. Malformed objects never throw.
+ * Other unknown keys get a warning. Malformed objects never throw: a promise, text, a list or another kind is an error of the structure.
  */
 export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<ShootRule>): ShootJudgement {
   if (request?.shoot === undefined) throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
@@ -76,11 +80,8 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<Sho
   if ('rules' in request && !('rules' in options)) throw new TypeError('"rules" is an option: pass it in the second argument');
   const custom = untyped(options.rules ?? []);
   const { causes = 'all', unknownFields = 'error', defaults = true } = options;
-  const given = {
-    shoot: toPlain(request.shoot),
-    old: toPlain(request.old) ?? undefined,
-    cloudProfile: request.cloudProfile ?? undefined,
-  } as Objects;
+  const profile = readProfile(request.cloudProfile);
+  const given = { shoot: toPlain(request.shoot), old: toPlain(request.old) ?? undefined, cloudProfile: profile.cloudProfile } as Objects;
   const {
     shoot,
     old,
@@ -93,8 +94,13 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<Sho
   const isKnown = ({ field }: FieldError): boolean => !open.some((path) => field === path || field.startsWith(`${path}.`));
   const stored = () => (old === undefined ? [] : checksOf({ ...given, shoot: old, old }, settings).rules());
   const rules = () => (unknownFields === 'error' ? [...checks.rules(), ...checks.unknownNames()] : forAnyRelease(checks.rules(), stored));
+  const structure = () => [
+    ...checkShootStructure(given.shoot, { unknownFields }).filter((error) => !isNewInStatus(error)),
+    ...kindErrors('Shoot', { old: request.old }),
+    ...profile.errors,
+  ];
   const steps = [
-    ['structure', () => checkShootStructure(given.shoot, { unknownFields }).filter((error) => !isNewInStatus(error))],
+    ['structure', structure],
     ['defaults', () => unfilled],
     ['rules', () => [...rules().filter(isKnown), ...checks.added(custom)]],
     ['cloudProfile', () => checks.cloudProfile().filter(isKnown)],
@@ -110,8 +116,10 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<Sho
     if (causes === 'first' || step === 'structure') break;
   }
   const warnings = [
+    ...unknownKeys(request, ['shoot', 'old', 'cloudProfile'], 'key'),
+    ...unknownKeys(options, optionNames, 'option'),
     ...optionWarnings(options),
-    ...(given.cloudProfile === undefined ? ['no CloudProfile was given: versions, images and machine types were not looked up'] : []),
+    ...(profile.errors.length === 0 ? profileWarnings(checks.shoot, given.cloudProfile) : []),
   ];
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved, ...(warnings.length > 0 && { warnings }) };
 }
@@ -126,6 +134,19 @@ const optionNames: readonly (keyof JudgeShootOptions)[] = [
   'defaults',
   'rules',
 ];
+
+/** Such a key may have been meant to add a check. */
+const unknownKeys = (object: object, known: readonly string[], noun: string): readonly string[] =>
+  Object.entries(object)
+    .filter(([key, value]) => value !== undefined && !known.includes(key))
+    .map(([key]) => `the ${noun} "${key}" is unknown, and has no effect`);
+
+function profileWarnings(shoot: ShootView, cloudProfile: CloudProfile | undefined): readonly string[] {
+  if (cloudProfile === undefined) return ['no CloudProfile was given: versions, images and machine types were not looked up'];
+  if (!cloudProfile.spec) return ['the CloudProfile has no spec: versions and machine types were not looked up'];
+  const other = otherProfile(shoot, cloudProfile);
+  return other === undefined ? [] : [other];
+}
 
 /** These values count as the default, which is hardly what was meant. */
 function optionWarnings({ featureGates, strict, vocabulary }: ValidationOptions): readonly string[] {
@@ -183,6 +204,7 @@ function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
   const update = old === undefined ? undefined : compared;
   const state = update ?? { ...stateOf(compared.shoot, settings), old: undefined };
   return {
+    shoot: compared.shoot,
     rules: () => (update ? runBlocks(shootUpdateRules, update, strict) : runBlocks(shootCreateRules, state, strict)),
     /** Rules of others than Gardener's API server. They hold for any release of it. */
     added: (custom: readonly Runnable<ShootUpdate>[]) => [
@@ -208,10 +230,9 @@ export function shootVerdict(
   options: ValidationOptions = {},
 ): readonly FieldError[] {
   requireOptions('shootVerdict', request, [], ['shoot', 'cloudProfile']);
-  const checks = checksOf(
-    { old: request.old ?? undefined, shoot: request.shoot, cloudProfile: request.cloudProfile ?? {} } as Objects,
-    settingsOf(options),
-  );
+  const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
+  if (wrongKinds.length > 0) return wrongKinds;
+  const checks = checksOf({ old: request.old ?? undefined, shoot: request.shoot, cloudProfile } as Objects, settingsOf(options));
   const errors = checks.rules();
   return errors.length > 0 ? errors : checks.cloudProfile();
 }

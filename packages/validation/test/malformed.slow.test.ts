@@ -1,4 +1,4 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import fc from 'fast-check';
 import {
   admitShoot,
@@ -23,6 +23,9 @@ import {
 import { completeShoot, completeStoredShoot } from '../src/defaulting/complete-shoot.js';
 import { anything, broken } from './any-input.js';
 import { cloudProfile, inPlacePool, shoot } from './builders.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const status = {
   inPlaceUpdates: { pendingWorkerUpdates: { autoInPlaceUpdate: ['a'] } },

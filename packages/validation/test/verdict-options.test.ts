@@ -71,20 +71,21 @@ describe('the options of judgeShoot', () => {
     ['strict', 'true'],
     ['vocabulary', 'gpe'],
   ])('warn that %s is not %j', (name, value) => {
-    const { warnings } = judgeShoot({ shoot: at('1.33.2'), cloudProfile: {} }, { now, [name]: value });
+    const { warnings } = judgeShoot({ shoot: at('1.33.2'), cloudProfile: { spec: {} } }, { now, [name]: value });
     expect(warnings).toEqual([expect.stringContaining(`"${name}" is ignored`)]);
   });
 
-  it('ignore other keys', () => {
-    const others = { now, providerData: 1, logger: 2, new: 3 };
-    expect(judgeShoot({ shoot: at('1.33.2') }, others)).toEqual(judgeShoot({ shoot: at('1.33.2') }, { now }));
+  it.each(['customRules', 'providerData', 'new'])('warn of %s, which is no near miss, and changes no verdict', (name) => {
+    const request = { shoot: at('1.33.2'), cloudProfile: { spec: {} } };
+    const warnings = [`the option "${name}" is unknown, and has no effect`];
+    expect(judgeShoot(request, { now, [name]: 1 })).toEqual({ ...judgeShoot(request, { now }), warnings });
   });
 
   it.each([
-    [{ InPlaceNodeUpdate: true }, {}, ['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?']],
-    [{ InPlaceNodeUpdates: true, ShootCredentialsBinding: true }, {}, undefined],
-    [{ InPlaceNodeUpdates: 'true' }, {}, [expect.stringContaining('"featureGates" is ignored')]],
-    [['InPlaceNodeUpdates'], {}, [expect.stringContaining('"featureGates" is ignored')]],
+    [{ InPlaceNodeUpdate: true }, { spec: {} }, ['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?']],
+    [{ InPlaceNodeUpdates: true, ShootCredentialsBinding: true }, { spec: {} }, undefined],
+    [{ InPlaceNodeUpdates: 'true' }, { spec: {} }, [expect.stringContaining('"featureGates" is ignored')]],
+    [['InPlaceNodeUpdates'], { spec: {} }, [expect.stringContaining('"featureGates" is ignored')]],
     [{}, undefined, [expect.stringContaining('no CloudProfile was given')]],
   ])('warn for the gates %j and the profile %j', (featureGates, cloudProfile, warnings) => {
     expect(judgeShoot({ shoot: at('1.33.2'), cloudProfile }, { now, featureGates } as never).warnings).toEqual(warnings);

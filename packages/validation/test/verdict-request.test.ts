@@ -21,10 +21,14 @@ describe('the request of judgeShoot', () => {
     expect(() => judge({ [given]: {} })).toThrow(new TypeError(`unknown key "${given}": did you mean "${meant}"?`));
   });
 
-  it.each([{ uid: '1' }, { folder: 'shoots', threshold: 1, preview: true, concurrent: 2 }, { old: undefined, oldObject: null }])(
-    'ignores the other keys of %j',
-    (others) => {
-      expect(judge(others)).toEqual(judge({}));
-    },
-  );
+  it.each([
+    [{ customRules: [] }, ['customRules']],
+    [{ folder: 'shoots', threshold: 1, preview: true, concurrent: 2 }, ['folder', 'threshold', 'preview', 'concurrent']],
+    [{ old: undefined, oldObject: null }, ['oldObject']],
+    [{ uid: undefined }, []],
+  ])('warns of the other keys of %j, which do not change the verdict', (others, keys) => {
+    const plain = judge({});
+    const warnings = keys.map((key) => `the key "${key}" is unknown, and has no effect`);
+    expect(judge(others)).toEqual({ ...plain, warnings: [...warnings, ...plain.warnings!] });
+  });
 });

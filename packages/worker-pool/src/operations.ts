@@ -1,5 +1,5 @@
-import { operations, toPlain, type Input, type Shoot } from '@gardener-inplace/api';
-import { isAbsent } from './values.js';
+import { operations, type Input, type Shoot } from '@gardener-inplace/api';
+import { isAbsent, plainShoot } from './values.js';
 
 /**
  * Splits an operation annotation at `;`, trims the entries and removes duplicates.
@@ -37,7 +37,7 @@ export function withOperation(shoot: Shoot, operation: string | undefined, key: 
  * @source Gardener, `mustIncreaseGeneration`
  */
 export function normalizeOperations(shootInput: Input<Shoot>): Shoot {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const keys = [operations.annotation, operations.maintenanceAnnotation];
   return keys.reduce((normal, key) => {
     const written = normal?.metadata?.annotations?.[key];

@@ -1,9 +1,15 @@
-import { isRecord, type Result } from '@gardener-inplace/api';
-import { sameContent as sameJson } from '@gardener-inplace/api/helpers';
+import { type Input, isRecord, type Result, type Shoot, toPlain } from '@gardener-inplace/api';
+import { sameContent as sameJson, warnOfKind } from '@gardener-inplace/api/helpers';
 import { fail, ok } from './result.js';
 
 /** JSON has two ways to say that something isn't there. @internal */
 export const isAbsent = (value: unknown): value is null | undefined => value === undefined || value === null;
+
+/** A caller's Shoot as the API server would send it. Anything else has no pools, so it gets a warning. @internal */
+export function plainShoot(shoot: Input<Shoot>): Shoot {
+  warnOfKind(shoot, 'Shoot');
+  return toPlain<Shoot>(shoot);
+}
 
 /**
  * The items of a list in a manifest: none where there is something else, and without holes. Manifests are written by

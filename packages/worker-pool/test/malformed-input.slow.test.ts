@@ -1,7 +1,10 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import type { CloudProfile, MachineDeployment, OperatingSystemConfig, Shoot, Worker } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
 import { deployment, osc, profile, shoot, worker } from './whole-manifests.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const cyclic: Record<string, unknown> = {};
 cyclic['self'] = [cyclic];

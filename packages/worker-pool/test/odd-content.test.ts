@@ -1,8 +1,11 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import type { Shoot } from '@gardener-inplace/api';
 import * as workerPool from '@gardener-inplace/worker-pool';
 import { manualPool, pendingStatus, poolWith, shootWith, valueOf } from './shoots.js';
 import { deployment, shoot, worker } from './whole-manifests.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const cyclic: Record<string, unknown> = {};
 cyclic['self'] = [cyclic];

@@ -1,4 +1,5 @@
 import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { isMembers, memberAt, membersOf, type Members, type Settings } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
 import { invalid, runRules, type FieldError, type FieldPath, type Params, type Rule } from '../rule.js';
@@ -92,6 +93,7 @@ const assigned: readonly (readonly string[])[] = [
  * ```
  */
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
+  for (const each of [stored, manifest]) warnOfKind(each, 'Shoot');
   let spec = memberAt(manifest, 'spec');
   for (const path of assigned) {
     const value = memberAt(stored, 'spec', ...path);

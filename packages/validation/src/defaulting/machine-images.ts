@@ -5,6 +5,7 @@ import { machineTypesIn, type MachineType, type MachineTypes } from '../model/ma
 import { isUnmanaged, readShoot, type Pool } from '../model/shoot.js';
 import { beginsWith, highestVersion, isTooOpen, prefixOf, stageOf } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
+import { readRequest } from '../rules/kinds.js';
 import { completionErrors, gathered, mapPools, withValueAt, type Completion, type CompletionRule, type Sources } from './edits.js';
 
 /** The image a pool ends up with, or why there is none. */
@@ -160,9 +161,11 @@ export function defaultMachineImages(
 ): DefaultedImages {
   const settings = settingsOf(options);
   requireOptions('defaultMachineImages', request, [], ['shoot', 'cloudProfile']);
+  const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
   const sent = readShoot(request.shoot, settings.vocabulary);
-  if (sent.isInDeletion || sent.pools.length === 0) return { shoot: toPlain<Shoot>(request.shoot), errors: [] };
+  if (wrongKinds.length > 0 || sent.isInDeletion || sent.pools.length === 0)
+    return { shoot: toPlain<Shoot>(request.shoot), errors: wrongKinds };
   const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
-  const { value, errors } = completeMachines(request.shoot, { sent, old, cloudProfile: request.cloudProfile ?? {}, settings });
+  const { value, errors } = completeMachines(request.shoot, { sent, old, cloudProfile, settings });
   return { shoot: toPlain<Shoot>(value as Shoot), errors };
 }

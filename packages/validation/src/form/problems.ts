@@ -1,8 +1,9 @@
 import type { ImageCatalog } from '../model/cloud-profile.js';
-import { isMembers, memberAt, textOf } from '../model/input.js';
+import { isMembers, memberAt } from '../model/input.js';
 import { isUnmanaged, type Pool, type ShootView } from '../model/shoot.js';
 import { isTooOpen } from '../model/versions.js';
-import { referenceOf } from '../rules/shoot/placement.js';
+import type { FieldError } from '../rule.js';
+import { otherProfile } from '../rules/kinds.js';
 
 /** Why choices are missing. */
 interface Problem<Code> {
@@ -25,12 +26,19 @@ export function problemOf(
   if (unreadable) return unreadable;
   if (!shoot.poolsByName.has(pool)) return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
   if (!isMembers(memberAt(profile, 'spec'))) return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
-  if (memberAt(profile, 'kind') === 'NamespacedCloudProfile')
-    return { code: 'WRONG_PROFILE', detail: 'a NamespacedCloudProfile has only overrides: pass mergeCloudProfile(parent, namespaced)' };
-  const [wanted, given] = [referenceOf(shoot).name, textOf(memberAt(profile, 'metadata', 'name'))];
-  return wanted && given && wanted !== given
-    ? { code: 'WRONG_PROFILE', detail: `the Shoot uses profile ${wanted}, not ${given}` }
-    : undefined;
+  const detail = otherProfile(shoot, profile);
+  return detail === undefined ? undefined : { code: 'WRONG_PROFILE', detail };
+}
+
+/** An argument that is not of its kind. A profile that is still loading has none of the fields of one. */
+export function wrongKind(
+  [error]: readonly FieldError[],
+  profile: unknown,
+): Problem<'SHOOT_UNREADABLE' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
+  if (error === undefined) return undefined;
+  const detail = `${error.field} ${error.detail}`;
+  if (error.field !== 'cloudProfile') return { code: 'SHOOT_UNREADABLE', detail };
+  return { code: isMembers(memberAt(profile, 'spec')) ? 'WRONG_PROFILE' : 'NO_PROFILE', detail };
 }
 
 const holdsVersions = /^spec\.(?:kubernetes|machineImages(?:\[\d+\])?)(?:\.versions)?$/;

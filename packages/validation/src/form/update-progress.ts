@@ -1,3 +1,4 @@
+import { kindProblem } from '@gardener-inplace/api/helpers';
 import { entriesOf, isMembers, memberAt, textOf } from '../model/input.js';
 import { rotationPhase } from '../model/operations.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
@@ -167,6 +168,9 @@ function shootCode(shoot: ShootView, operation: Code, pools: readonly Progress[]
  * ```
  */
 export function updateProgress(shoot: unknown): UpdateProgress {
+  const problem = kindProblem(shoot, 'Shoot');
+  if (problem !== undefined)
+    return { ...progressOf('STATUS_UNREADABLE'), detail: `The argument must be ${problem}.`, percent: undefined, pools: [] };
   const view = readShoot(shoot, 'shipped');
   const [operation, isOutdated] = [operationCode(view), hasOutdatedNodes(view)];
   const pools = view.pools.map((pool) => ({ name: pool.name, ...progressOf(poolCode(operation, listedCode(view, pool), isOutdated)) }));

@@ -11,12 +11,13 @@ import { updateOf } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import { stageOf, type Expirable } from '../model/versions.js';
 import { runBlocks, runRules, type FieldError } from '../rule.js';
+import { readRequest } from '../rules/kinds.js';
 import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { providerRules } from '../rules/shoot/providers.js';
 import { checkOptions, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
 import { choicesOf, type VersionChoice } from './choice-list.js';
 import { runnersOf, type Subject } from './choice-rules.js';
-import { openVersionsOf, problemOf, unreadableOffers, unreadableShoot } from './problems.js';
+import { openVersionsOf, problemOf, unreadableOffers, unreadableShoot, wrongKind } from './problems.js';
 import { reasonOf, type ChoiceReason } from './reasons.js';
 
 export type { VersionChoice };
@@ -165,8 +166,10 @@ export function versionChoices(
   const stored = readShoot(old ?? shoot, vocabulary);
   // A draft has no status, or that of the moment when the form was opened.
   const draft = old === undefined ? stored : readShoot(withValueAt(shoot, ['status'], memberAt(old, 'status')), vocabulary);
-  const problem = problemOf(draft, request.pool, request.cloudProfile) ?? unreadableShoot(stored, 'the stored Shoot');
+  const { cloudProfile, errors } = readRequest(request);
+  const problem =
+    wrongKind(errors, cloudProfile) ?? problemOf(draft, request.pool, cloudProfile) ?? unreadableShoot(stored, 'the stored Shoot');
   const pool = draft.poolsByName.get(request.pool);
   if (problem || !pool) return { images: [], kubernetes: [], controlPlane: [], problem };
-  return listChoices(stored, draft, pool, request.cloudProfile, options);
+  return listChoices(stored, draft, pool, cloudProfile, options);
 }

@@ -1,4 +1,5 @@
 import { toPlain, type CloudProfile, type Input, type NamespacedCloudProfile } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
 import { instantOf } from './versions.js';
 
@@ -87,6 +88,8 @@ const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unk
  * @source gardener-controller-manager, `MergeCloudProfiles`
  */
 export function mergeCloudProfile(parent: Input<CloudProfile>, namespaced: Input<NamespacedCloudProfile>): CloudProfile {
+  warnOfKind(parent, 'CloudProfile');
+  warnOfKind(namespaced, 'NamespacedCloudProfile');
   const inherited = membersOf(memberAt(parent, 'spec'));
   const merged = Object.entries(mergers).flatMap(([name, merge]) => {
     const own = memberAt(namespaced, 'spec', name);

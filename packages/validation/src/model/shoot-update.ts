@@ -1,4 +1,5 @@
 import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { FieldPath } from '../rule.js';
 import { contradictionAt, settingsOf, type InputProblems, type Settings, type ValidationOptions } from './input.js';
 import { readShoot, type Pool, type ShootView } from './shoot.js';
@@ -36,12 +37,14 @@ export const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
 
 /** Builds the context for rules about one Shoot. Accepts malformed input. */
 export function shootState(shoot: unknown, options: ValidationOptions): ShootState {
+  warnOfKind(shoot, 'Shoot');
   const settings = settingsOf(options);
   return stateOf(readShoot(shoot, settings.vocabulary), settings);
 }
 
 /** Builds the context for rules about a Shoot update. Accepts malformed input. */
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
+  for (const each of [old, shoot]) warnOfKind(each, 'Shoot');
   const settings = settingsOf(options);
   return updateOf(readShoot(old, settings.vocabulary), readShoot(shoot, settings.vocabulary), settings);
 }

@@ -1,4 +1,5 @@
 import { comparisonResult, requireTime, toPlain, type CloudProfile, type Input, type Shoot } from '@gardener-inplace/api';
+import { offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
 import { withImage } from '../defaulting/chosen-shoot.js';
@@ -76,7 +77,9 @@ export function nextMaintenance(request: {
   const now = requireTime(request?.now, 'nextMaintenance: now');
   if (request.shoot === undefined || request.cloudProfile === undefined)
     throw new TypeError('nextMaintenance: shoot and cloudProfile are required.');
-  const cloudProfile = toPlain<CloudProfile>(request.cloudProfile);
+  const cloudProfile = toPlain<CloudProfile>(offeredProfile(request.cloudProfile) as CloudProfile);
+  warnOfKind(request.shoot, 'Shoot');
+  warnOfKind(cloudProfile, 'CloudProfile');
   const catalog = readImageCatalog(cloudProfile, { vocabulary: 'shipped' });
   let shoot = readShoot(completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }), 'shipped');
   const versions = versionsOf(shoot);

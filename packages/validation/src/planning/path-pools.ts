@@ -11,6 +11,7 @@ import { offersIn } from '../model/offers.js';
 import { holds, updateOf } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import { runRules, type FieldError } from '../rule.js';
+import { otherProfile } from '../rules/kinds.js';
 import { comparablePoolVersion, noMinorVersionSkip, noPoolDowngrade } from '../rules/shoot/kubernetes-versions.js';
 import { comparableImageVersion, frozenImageName, noImageDowngrade } from '../rules/shoot/machine-stays.js';
 import { imageAvailable, imageReachableInPlace, imageRunsKubelet, knownImage, kubernetesOffered } from '../rules/shoot/offered-software.js';
@@ -140,6 +141,7 @@ export function shootPools(question: ShootQuestion, catalog: ImageCatalog): Path
   const rolled = { updateStrategy: 'AutoRollingUpdate' };
   const isMisfit = (error: FieldError): boolean =>
     isOfMachine(error) && error.rule !== imageRunsKubelet.id && error.params['problem'] !== 'expired';
+  const assumption = `the Shoot leaves a version open, so the pool is assumed to run ${current.kubernetes} on ${current.image.name} ${current.image.version}`;
 
   return {
     current,
@@ -157,10 +159,6 @@ export function shootPools(question: ShootQuestion, catalog: ImageCatalog): Path
       const type = machineTypesIn(cloudProfile).find(first.machineType);
       return chooseImage({ ...first, image: { ...image, providerConfig: undefined } }, type, catalog.images, now.getTime());
     },
-    warnings: isAssumed
-      ? [
-          `the Shoot leaves a version open, so the pool is assumed to run ${current.kubernetes} on ${current.image.name} ${current.image.version}`,
-        ]
-      : [],
+    warnings: [otherProfile(stored, cloudProfile), isAssumed ? assumption : undefined].filter((warning) => warning !== undefined),
   };
 }

@@ -41,7 +41,7 @@ export interface UpdatePath {
   readonly steps: readonly UpdateStep[];
   /** One entry for each rule that a step breaks; empty when possible. */
   readonly reasons: readonly PathReason[];
-  /** What was not checked, so that Gardener may still refuse a step. Absent if a stored Shoot was given. */
+  /** Why Gardener may still refuse a step. Absent if a stored Shoot and its own profile were given. */
   readonly warnings?: readonly string[];
 }
 

@@ -4,6 +4,7 @@ import { isUsableInPlace, readImageCatalog, type ImageCatalog } from '../model/c
 import { isMembers, membersOf, settingsOf, textsOf } from '../model/input.js';
 import { beginsWith, highestVersion, order, prefixOf, stageOf } from '../model/versions.js';
 import { fieldPath } from '../rule.js';
+import { readRequest } from '../rules/kinds.js';
 import { costsOf, type Axes } from './path-costs.js';
 import { barePool, shootPools, type PathPools } from './path-pools.js';
 import {
@@ -160,17 +161,24 @@ function completedKubernetes(version: string, { current }: PathPools, { kubernet
 export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const given: Partial<typeof request> = request ?? {};
   const settings = settingsOf(given.now === undefined ? {} : { now: given.now });
-  const catalog = readImageCatalog(given.cloudProfile, settings);
+  const { cloudProfile, errors } = readRequest({ shoot: given.shoot || undefined, cloudProfile: given.cloudProfile });
+  const catalog = readImageCatalog(cloudProfile, settings);
   const current = given.shoot && given.current === undefined ? {} : versionsOf(given.current, 'current', catalog);
   const asked = versionsOf(given.target, 'target', catalog);
   if (Object.keys(asked).length === 0) throw missing('target.kubernetes or target.image');
-  if (given.cloudProfile === undefined || given.cloudProfile === null) throw missing('cloudProfile');
+  if (cloudProfile === undefined) throw missing('cloudProfile');
+  if (errors.length > 0)
+    return {
+      possible: false,
+      steps: [],
+      reasons: errors.map(({ rule, field, detail }) => ({ step: 0, rule, detail: `${field} ${detail}` })),
+    };
 
   function readPools(): PathPools {
     if (given.shoot) {
       if (asked.image?.version === '') throw missing('target.image.version');
       const now = new Date(requireTime(given.now, 'planUpdatePath: now'));
-      const objects = { shoot: toPlain<Shoot>(given.shoot), cloudProfile: toPlain<CloudProfile>(request.cloudProfile) };
+      const objects = { shoot: toPlain<Shoot>(given.shoot), cloudProfile: toPlain<CloudProfile>(cloudProfile as CloudProfile) };
       return shootPools({ ...objects, pool: given.pool, now, current }, catalog);
     }
     const { kubernetes, image } = current;

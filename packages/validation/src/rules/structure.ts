@@ -1,6 +1,6 @@
 import { nearestName, type schemas } from '@gardener-inplace/api';
 import { check, checkShoot, type StructureProblem } from '@gardener-inplace/api/check';
-import { own } from '@gardener-inplace/api/helpers';
+import { kindProblem, own } from '@gardener-inplace/api/helpers';
 import type { Contradiction, Defect } from '../model/input.js';
 import { describe, invalid, type ErrorType, type FieldError, type Params, type Rule } from '../rule.js';
 
@@ -131,6 +131,22 @@ function toError(kind: string, found: StructureProblem): FieldError {
   };
 }
 
+/** @param expected what the whole argument must be */
+export const kindError = (field: string, expected: string): FieldError => ({
+  rule: 'STRUCTURE-01',
+  type: 'Invalid',
+  field,
+  detail: `must be ${expected}`,
+  params: { problem: 'type', expected },
+});
+
+/** A schema takes a promise for an empty object. Its own errors about the whole object or its `kind` say enough. */
+function toErrors(kind: string, object: unknown, found: readonly StructureProblem[]): readonly FieldError[] {
+  const isReported = found.some(({ path }) => path.length === 0 || path[0] === 'kind');
+  const problem = isReported ? undefined : kindProblem(object, kind);
+  return problem === undefined ? found.map((each) => toError(kind, each)) : [kindError(kind, problem)];
+}
+
 /**
  * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before the rules, which treat a field of the
  * wrong type as absent. Times may be Dates. Returns at most 1000 errors; an error about the whole object has the kind as its `field`. For a
@@ -146,10 +162,10 @@ export function checkStructure(
   object: unknown,
   options: StructureOptions = {},
 ): readonly FieldError[] {
-  return check(kind, object, options?.unknownFields ?? 'error').map((problem) => toError(kind, problem));
+  return toErrors(kind, object, check(kind, object, options?.unknownFields ?? 'error'));
 }
 
 /** {@link checkStructure} for a Shoot, which keeps the code of the other kinds out of a bundle. */
 export function checkShootStructure(object: unknown, options: StructureOptions = {}): readonly FieldError[] {
-  return checkShoot(object, options?.unknownFields ?? 'error').map((problem) => toError('Shoot', problem));
+  return toErrors('Shoot', object, checkShoot(object, options?.unknownFields ?? 'error'));
 }

@@ -1,6 +1,6 @@
-import { toPlain, type Input, type Shoot } from '@gardener-inplace/api';
+import { type Input, type Shoot } from '@gardener-inplace/api';
 import { semanticallyEqual } from '@gardener-inplace/validation';
-import { isAbsent } from '../values.js';
+import { isAbsent, plainShoot } from '../values.js';
 import { normalizeOperations, operationOf, operationsIn, withOperation } from '../operations.js';
 
 /** The effect of a write to a Shoot: whether it is reconciled, and what is stored. */
@@ -24,7 +24,7 @@ const startsReconciliation = /^(?:rotate-|rollout-workers)/;
  * @source Gardener, `mustIncreaseGeneration`
  */
 export function generationChange(oldInput: Input<Shoot>, shoot: Input<Shoot>): GenerationChange {
-  const old = toPlain<Shoot>(oldInput);
+  const old = plainShoot(oldInput);
   const normal = normalizeOperations(shoot);
   const isChanged = !semanticallyEqual(old?.spec, normal?.spec);
   const isDeleted = isAbsent(old?.metadata?.deletionTimestamp) && !isAbsent(normal?.metadata?.deletionTimestamp);

@@ -3,7 +3,6 @@ import {
   isManualInPlace,
   pendingWorkersOf,
   requireOptions,
-  toPlain,
   writePendingWorkers,
   type CredentialRotation,
   type Input,
@@ -15,7 +14,7 @@ import {
 } from '@gardener-inplace/api';
 import { withOperation } from '../operations.js';
 import { all, map, ok } from '../result.js';
-import { entryOf, isAbsent, listOf, sameContent } from '../values.js';
+import { entryOf, isAbsent, listOf, plainShoot, sameContent } from '../values.js';
 import { hashesOfPools, noPools, poolsOf, recordedHashesOf, withdrawForceWhenDone } from './pending-pools.js';
 
 /** Options of `releaseManualPools`. All have defaults. */
@@ -41,7 +40,7 @@ export function releaseManualPools(
   worker: Input<Worker> | undefined,
   options: ReleaseManualPools = {},
 ): Result<Shoot> {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const { vocabulary = 'shipped', desiredHashes, seedName } = options ?? {};
   const recorded = recordedHashesOf(worker);
   if (!isAbsent(shoot?.metadata?.deletionTimestamp) || recorded === undefined || isElsewhere(shoot, seedName)) return ok(shoot);
@@ -124,7 +123,7 @@ export interface ManualConstraint {
  * @source Gardener, `checkIfManualInPlaceWorkersUpdated`
  */
 export function manualConstraint(shootInput: Input<Shoot>): ManualConstraint | undefined {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const pools = pendingWorkersOf(shoot).value?.manual ?? [];
   const isHibernated = shoot?.spec?.hibernation?.enabled || shoot?.status?.hibernated;
   if (pools.length === 0 || poolsOf(shoot).length === 0 || isHibernated) return undefined;

@@ -5,7 +5,6 @@ import {
   isManualInPlace,
   forceReading,
   pendingWorkersOf,
-  toPlain,
   writeForce,
   writePendingWorkers,
   type CredentialRotation,
@@ -23,7 +22,7 @@ import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
 import { all, map } from '../result.js';
-import { entryOf, isAbsent, listOf } from '../values.js';
+import { entryOf, isAbsent, listOf, plainShoot } from '../values.js';
 
 /**
  * The hash that a pool's nodes should have reached. Errors: those of {@link inPlaceHash}.
@@ -76,7 +75,7 @@ export function addPendingPools(
   worker: Input<Worker> | undefined,
   vocabulary: Vocabulary = 'shipped',
 ): Result<Shoot> {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const known = new Set(listOf(worker?.spec?.pools).map(({ name }) => name));
   const recorded = recordedHashesOf(worker) ?? {};
   const hashOf = hashesOfPools(shoot);
@@ -110,7 +109,7 @@ const union = (names: readonly string[], more: readonly string[]): readonly stri
  * @source Gardener, pkg/gardenlet/controller/shoot/shoot/reconciler_reconcile.go
  */
 export function clearPendingAfterWorkerReady(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   if (!hasWorker(shoot)) return shoot;
   const pending = pendingWorkersOf(shoot).value;
   const cleared = pending && pending.auto.length > 0 ? writePendingWorkers(shoot, { auto: [], manual: pending.manual }, vocabulary) : shoot;
@@ -139,7 +138,7 @@ export function withdrawForceWhenDone(shoot: Shoot, vocabulary: Vocabulary): Sho
  * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */
 export function prunePendingPools(shootInput: Input<Shoot>, vocabulary: Vocabulary = 'shipped'): Shoot {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const status = shoot?.status ?? undefined;
   const pending = pendingWorkersOf(shoot).value;
   if (status === undefined || (pending === undefined && !status.credentials?.rotation)) return shoot;

@@ -1,13 +1,12 @@
 import {
   pendingWorkersOf,
   requireTimestamp,
-  toPlain,
   type CredentialRotation,
   type Input,
   type RotationPhase,
   type Shoot,
 } from '@gardener-inplace/api';
-import { listOf } from '../values.js';
+import { listOf, plainShoot } from '../values.js';
 
 /**
  * Advances credential rotations after a successful operation. A rotation becomes `Prepared` only when no pool is deferred and no manual
@@ -21,7 +20,7 @@ import { listOf } from '../values.js';
  */
 export function advanceRotations(shootInput: Input<Shoot>, time: string | Date): Shoot {
   const now = requireTimestamp(time, 'advanceRotations: now');
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const rotation = shoot?.status?.credentials?.rotation;
   if (!rotation) return shoot;
   const isManualPending = (pendingWorkersOf(shoot).value?.manual.length ?? 0) > 0;

@@ -17,6 +17,7 @@ import {
   type Worker,
   type WorkerPool,
 } from '@gardener-inplace/api';
+import { kindProblem, offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
 import { keyInputOf } from '../hash/agent-secret-name.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { operatingSystemConfigKey } from '../hash/operating-system-config-key.js';
@@ -60,10 +61,14 @@ export function buildWorker(input: InputOptions<BuildWorker, 'shoot' | 'cloudPro
   const shoot = options?.shoot;
   // A Worker of no Shoot would ask for no machines at all.
   if (typeof shoot !== 'object' || shoot === null) return fail('NO_SHOOT', shoot, 'a Shoot is required to build a Worker');
+  const problem = kindProblem(input.shoot, 'Shoot');
+  if (problem !== undefined) return fail('NO_SHOOT', undefined, `the shoot must be ${problem}`);
+  const cloudProfile = offeredProfile(options.cloudProfile) as CloudProfile | undefined;
+  warnOfKind(cloudProfile, 'CloudProfile');
   const technicalID = shoot?.status?.['technicalID'];
   const namespace = options.namespace ?? (typeof technicalID === 'string' ? technicalID : shoot?.metadata?.namespace);
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
-  const machineTypes = machineTypesOf(options.cloudProfile);
+  const machineTypes = machineTypesOf(cloudProfile);
   const pools = all(
     listOf(shoot?.spec?.provider?.workers).map((pool) =>
       map(operatingSystemConfigKey(keyInputOf(shoot, pool, credentialsOf(pool.name))), (name) =>

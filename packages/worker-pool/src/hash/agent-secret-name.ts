@@ -7,6 +7,7 @@ import {
   type Shoot,
   type ShootWorker,
 } from '@gardener-inplace/api';
+import { plainShoot } from '../values.js';
 import type { Credentials } from './hash-item.js';
 import { operatingSystemConfigKey, type OperatingSystemConfigKeyInput } from './operating-system-config-key.js';
 
@@ -34,7 +35,7 @@ export const keyInputOf = (shoot: Shoot, pool: ShootWorker, credentials: Credent
  * @source {@link operatingSystemConfigKey}
  */
 export function agentSecretNameOf(shootInput: Input<Shoot>, poolInput: Input<ShootWorker>): Result<string> {
-  const shoot = toPlain<Shoot>(shootInput);
+  const shoot = plainShoot(shootInput);
   const pool = toPlain<ShootWorker>(poolInput);
   return operatingSystemConfigKey(keyInputOf(shoot, pool, shoot?.status?.credentials));
 }

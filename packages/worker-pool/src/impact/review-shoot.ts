@@ -37,8 +37,11 @@ export interface ShootReview extends ShootJudgement {
  * @throws TypeError as `judgeShoot` does. Malformed objects never throw.
  */
 export function reviewShoot(request: ShootRequest, options: ReviewShootOptions<ShootRule>): ShootReview {
-  const judgement = judgeShoot(request, options);
+  const providerData = options?.providerData;
+  // `judgeShoot` does not know that option, and would warn.
+  const ofVerdict = providerData === undefined ? options : { ...options, providerData: undefined };
+  const judgement = judgeShoot(request, ofVerdict);
   const { errors, shoot, old } = judgement;
-  const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, request, options.providerData);
+  const impact: ShootReview['impact'] = (verdict = errors) => impactOf(old, shoot, verdict, request, providerData);
   return { ...judgement, impact };
 }

@@ -1,5 +1,5 @@
 import { type CloudProfile, type Input, type Shoot, type ShootWorker, toPlain } from '@gardener-inplace/api';
-import { groupBy } from '@gardener-inplace/api/helpers';
+import { groupBy, kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
 import { validateShootUpdate, type FieldError, type ShootRequest, type ValidationOptions } from '@gardener-inplace/validation';
 import { isAbsent } from '../values.js';
 import { hasWorker } from '../gardenlet/pending-pools.js';
@@ -53,7 +53,8 @@ export function shootImpact(
 ): ShootImpact {
   const [old, changed] = [toPlain<Shoot>(stored), toPlain<Shoot>(wanted)];
   const { providerData, ...rules } = options ?? {};
-  const shoot: Shoot = isAbsent(changed?.status) && !isAbsent(old?.status) ? { ...changed, status: old.status } : changed;
+  const takesStatus = isAbsent(changed?.status) && !isAbsent(old?.status) && kindProblem(changed, 'Shoot') === undefined;
+  const shoot: Shoot = takesStatus ? { ...changed, status: old.status } : changed;
   const errors = validateShootUpdate(old, shoot, isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile });
   return impactOf(old, shoot, errors, { shoot, cloudProfile }, providerData);
 }
@@ -70,7 +71,7 @@ export function impactOf(
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
   const operationsOf = effectsOfOperations(old ?? shoot, shoot, toPlain(request.shoot));
-  const cloudProfile = toPlain(request.cloudProfile);
+  const cloudProfile = toPlain(offeredProfile(request.cloudProfile));
   const context = { providerData, cloudProfile, shared: sharedChanges(old ?? shoot, shoot), isManaged: hasWorker(shoot) };
   const pools = placed(shoot).map((after): PoolImpact => {
     const was = beforeByName.get(after.pool.name);

@@ -28,7 +28,7 @@ export const entries: readonly Entry[] = [
       `export { noMinorVersionSkip } from '@gardener-inplace/validation/rules';`,
       `export { runRules, shootUpdate } from '@gardener-inplace/validation';`,
     ],
-    ceiling: 8_500,
+    ceiling: 8_700,
   },
   { name: 'the structure of a Shoot', lines: [`export { checkShoot } from '@gardener-inplace/api/check';`], ceiling: 14_000 },
   {
@@ -47,7 +47,7 @@ export const entries: readonly Entry[] = [
   {
     name: 'everything about API, validation and pools',
     lines: everythingOf(['api', 'validation', 'validation/rules', 'worker-pool']),
-    ceiling: 147_000,
+    ceiling: 149_000,
   },
   ...pure.map((name) => ({ name: `all of ${name}`, lines: everythingOf([name]) })),
   { name: 'all pure packages', lines: everythingOf(pure) },
