@@ -14,7 +14,7 @@ const imports = [
   ...['node-state', 'state-machine'].flatMap((from) => oneNode.map((row) => ({ from, ...row }))),
   { from: 'admission-handlers', names: 'answerReview', ceiling: 1000 },
   { from: 'api', names: 'isInPlace', ceiling: 1000 },
-  { from: 'declared-features', names: 'matchNode', ceiling: 1000 },
+  { from: 'declared-features', names: 'matchNode', ceiling: 1500 },
   { from: 'rollout', names: 'holdOf', ceiling: 2000 },
   { from: 'validation', names: 'toStatus', ceiling: 1000 },
   { from: 'worker-pool', names: 'advanceRotations', ceiling: 2500 },

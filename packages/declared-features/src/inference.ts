@@ -1,7 +1,8 @@
 import type { Input, Pod, Result } from '@gardener-inplace/api';
 import type { Settled } from './component.js';
 import type { Feature } from './feature.js';
-import { reasonOf, withoutDates } from './reading.js';
+import { warnOfDroppedPodFields } from './features/newer-fields.js';
+import { readable, reasonOf, withoutDates, wrongKind } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
 import { isBuiltIn, isSince, registryFor, releaseOf } from './registry/releases.js';
 import { readVersion } from './version.js';
@@ -15,8 +16,17 @@ const nothing: Requirement = { ok: true, value: Object.freeze([]) };
 
 const fail = (code: string, value: unknown, detail: string): Requirement => ({ ok: false, error: { code, value, detail } });
 
-/** The built-in features read no time, so only the predicates of a custom registry need a converted pod. */
-const podFor = (registry: Registry, pod: Input<Pod>): Pod => (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
+/** The error for a value that cannot be a pod. Undefined if it may be one. @internal */
+export function notAPod(pod: unknown): Requirement | undefined {
+  const detail = wrongKind(pod, 'Pod');
+  return detail === undefined ? undefined : fail('WRONG_KIND', undefined, detail);
+}
+
+function podFor(registry: Registry, pod: Input<Pod>): Pod {
+  readable(() => warnOfDroppedPodFields(pod, registry));
+  // The built-in features read no time, so only the predicates of a custom registry need a converted pod.
+  return (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
+}
 
 const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: Feature) => boolean): Requirement => {
   if (typeof targetVersion !== 'string') return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
@@ -43,6 +53,7 @@ const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: F
  * const answer = required.ok ? matchNode(required.value, node) : required;
  * const fits = answer.ok && answer.value.isMatch;
  * ```
+ * @param pod a Pod, or the pod template of a workload. Returns the error `WRONG_KIND` for a promise, text, a list or another kind.
  * @param targetVersion the version of the calling scheduler or kubelet. Features past their `maxVersion` are assumed to be on every node.
  * Returns the error `TARGET_VERSION_MISSING` or `VERSION_UNPARSABLE` for a missing or invalid version.
  * @param registry default: the features of that version
@@ -53,6 +64,8 @@ export function requiredForScheduling(
   targetVersion: Version,
   registry: Registry = registryFor(targetVersion),
 ): Requirement {
+  const refusal = notAPod(pod);
+  if (refusal !== undefined) return refusal;
   const subject = podFor(registry, pod);
   return infer(registry, targetVersion, (feature) => feature.isNeededToRun?.(subject) === true);
 }
@@ -79,6 +92,8 @@ export function requiredForUpdate(
 
 /** {@link requiredForUpdate} for a component, whose release may differ from that of its version. @internal */
 export function inferForUpdate(oldPod: Input<Pod>, newPod: Input<Pod>, { version, release, registry }: Omit<Settled, 'isOn'>): Requirement {
+  const refusal = notAPod(oldPod) ?? notAPod(newPod);
+  if (refusal !== undefined) return refusal;
   const before = podFor(registry, oldPod);
   const after = podFor(registry, newPod);
   const countsNewNeeds = isSince(release, '1.38');

@@ -1,6 +1,6 @@
 import type { Input, Node, Result } from '@gardener-inplace/api';
 import { sortedNames } from './byte-order.js';
-import { declaredFeaturesOf } from './reading.js';
+import { declaredFeaturesOf, wrongKind } from './reading.js';
 
 /** Whether a node has what is required, and if not, which names it lacks. */
 export type Match =
@@ -40,8 +40,8 @@ export function match(required: readonly string[], declared: readonly string[] |
 }
 
 /**
- * {@link match} for a Node. Returns the error `NODE_MISSING` if features are required and the node is missing. Use it for one node; for
- * many, use `createNodeFeatureIndex`.
+ * {@link match} for a Node. Returns the error `NODE_MISSING` if features are required and the node is missing, and `WRONG_KIND` for a
+ * promise, text, a list or another kind. Use it for one node; for many, use `createNodeFeatureIndex`.
  *
  * ```ts
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }
@@ -51,5 +51,7 @@ export function matchNode(required: readonly string[], node: Input<Node> | null 
   if (required.length > 0 && (node === null || node === undefined)) {
     return { ok: false, error: { code: 'NODE_MISSING', value: node, detail: 'node cannot be nil' } };
   }
+  const detail = wrongKind(node, 'Node');
+  if (detail !== undefined) return { ok: false, error: { code: 'WRONG_KIND', value: undefined, detail } };
   return { ok: true, value: match(required, declaredFeaturesOf(node)) };
 }

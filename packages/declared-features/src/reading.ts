@@ -1,4 +1,5 @@
 import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
+import { kindProblem, warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
 
 /** Returns undefined if reading throws. An unvalidated object may have null anywhere, or a getter that throws. */
 export const readable = <T>(read: () => T): T | undefined => {
@@ -19,11 +20,32 @@ export const nameOf = (object: Input<Node> | Input<Pod>): string | undefined => 
   return typeof name === 'string' && name !== '' ? name : undefined;
 };
 
+/** Says why a value cannot be a pod or a node. Undefined if it may be one. */
+export function wrongKind(value: unknown, kind: 'Pod' | 'Node' | 'ResourceSlice'): string | undefined {
+  const problem = readable(() => kindProblem(value, kind));
+  return problem && `expected ${problem}`;
+}
+
+/** Whether a value may be a pod or a node. Warns if not, for functions whose result has no place for an error. */
+export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean => readable(() => warnOfKind(value, kind)) !== true;
+
+/** The entries that may be nodes; the others get a warning. Text is one such entry, not a list of letters. */
+export const onlyNodes = <N>(nodes: Iterable<N>): N[] =>
+  (typeof nodes === 'string' ? [nodes as N] : [...nodes]).filter((node) => isOrWarn(node, 'Node'));
+
+const featuresPath = [['status', 'declaredFeatures']];
+
 /** A node's declared features, or an empty list. */
 export const declaredFeaturesOf = (node: Input<Node> | null | undefined): readonly string[] => {
   const list: unknown = readable(() => node?.status?.declaredFeatures);
-  return Array.isArray(list) ? list : [];
+  if (Array.isArray(list)) return list;
+  readable(() => warnOfDroppedFields(node, featuresPath));
+  return [];
 };
+
+/** {@link declaredFeaturesOf} for a value whose kind has not been checked. */
+export const featuresOrWarn = (node: Input<Node> | null | undefined): readonly string[] =>
+  isOrWarn(node, 'Node') ? declaredFeaturesOf(node) : [];
 
 /**
  * An object for code outside this package, which expects strings as times. A client that makes Dates makes them in the metadata too,

@@ -1,7 +1,10 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import type { Node, Pod } from '@gardener-inplace/api';
 import * as features from '../src/index.js';
 import { node, restartAllPod } from './pods.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const fail = (): never => {
   throw new Error('not to be read');

@@ -1,7 +1,10 @@
-import { expect, it } from '@jest/globals';
+import { expect, it, jest } from '@jest/globals';
 import type { Node, Pod } from '@gardener-inplace/api';
 import fc from 'fast-check';
 import * as declaredFeatures from '../src/index.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const text = fc.constantFrom('', 'A', 'RestartAllContainers', 'Always', 'Memory', '1', '1Gi', 'n', 'UPDATE', 'Pod', 'Deferred', 'In');
 const keys = fc.constantFrom(

@@ -2,7 +2,7 @@ import type { Input, Node, Pod } from '@gardener-inplace/api';
 import type { Settled } from '../component.js';
 import { inferForUpdate } from '../inference.js';
 import { match } from '../match.js';
-import { declaredFeaturesOf } from '../reading.js';
+import { featuresOrWarn, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { textOf } from '../text.js';
 import type { AdmissionRequest, AdmissionState } from './request.js';
@@ -21,9 +21,13 @@ export const admitPodUpdate = (
   const isChecked = !subresource || subresource === 'resize' || (subresource === 'dynamic' && isSince(server.release, '1.38'));
   if (!isChecked) return allowed;
   if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
+  const mistake = wrongKind(pod, 'Pod');
+  if (mistake !== undefined) return badRequest(mistake);
   const nodeName = textOf(pod.spec?.nodeName);
   if (!nodeName) return allowed;
   if (!isPod(oldPod)) return badRequest(`expected an old pod but got a ${kindOf(oldPod, 'Pod')}`);
+  const oldMistake = wrongKind(oldPod, 'Pod');
+  if (oldMistake !== undefined) return badRequest(oldMistake);
   if ((pod.metadata?.generation ?? 0) === (oldPod.metadata?.generation ?? 0)) return allowed;
 
   const refuse = (message: string): AdmissionVerdict => forbidden('pods', pod.metadata?.name, message);
@@ -33,7 +37,7 @@ export const admitPodUpdate = (
   if (required.value.length === 0) return allowed;
   const node = nodes.get(nodeName);
   if (!node) return refuse(`node "${nodeName}" not found`);
-  const answer = match(required.value, declaredFeaturesOf(node));
+  const answer = match(required.value, featuresOrWarn(node));
   if (answer.isMatch) return allowed;
   return refuse(`pod update requires features ${answer.unsatisfied.join(', ')} which are not available on node "${nodeName}"`);
 };

@@ -1,6 +1,6 @@
 import type { Input, Node } from '@gardener-inplace/api';
 import { draExtraNodeAllocatableResources, draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
-import { declaredFeaturesOf, nameOf } from '../reading.js';
+import { featuresOrWarn, nameOf, wrongKind } from '../reading.js';
 import { isSince, type Release } from '../registry/releases.js';
 import { textOf } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
@@ -43,6 +43,8 @@ export const admitResourceSlice = (
 ): AdmissionVerdict => {
   if ((request.operation !== 'CREATE' && request.operation !== 'UPDATE') || request.subresource) return allowed;
   if (!isResourceSlice(request.object)) return badRequest(`expected a ResourceSlice but got a ${kindOf(request.object, 'ResourceSlice')}`);
+  const mistake = wrongKind(request.object, 'ResourceSlice');
+  if (mistake !== undefined) return badRequest(mistake);
   const { metadata, spec } = request.object;
   const { name: feature } = isSince(release, '1.38') ? draExtraNodeAllocatableResources : draNodeAllocatableResources;
 
@@ -63,7 +65,7 @@ const admitDevice = (
   nodes: ClusterNodes<Input<Node>>,
   refuse: (message: string) => AdmissionVerdict,
 ): AdmissionVerdict => {
-  const declares = (node: Input<Node>): boolean => declaredFeaturesOf(node).includes(feature);
+  const declares = (node: Input<Node>): boolean => featuresOrWarn(node).includes(feature);
   const lacks = (name: string): AdmissionVerdict => refuse(`node "${name}" does not support ${feature} feature`);
   const nodeName = textOf(place.nodeName);
   const { nodeSelector, allNodes } = place;

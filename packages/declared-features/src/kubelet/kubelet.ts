@@ -1,8 +1,8 @@
 import { requireOptions, type Input, type Pod } from '@gardener-inplace/api';
 import { settle, type Component } from '../component.js';
-import { inferForUpdate, requiredForScheduling } from '../inference.js';
+import { inferForUpdate, notAPod, requiredForScheduling } from '../inference.js';
 import { match } from '../match.js';
-import { readable } from '../reading.js';
+import { isOrWarn, readable } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 
 /** A running kubelet. Its features are discovered once, at startup. */
@@ -38,8 +38,8 @@ const unavailable = (names: readonly string[]): string => `Pod requires node fea
 export function admitPod(pod: Input<Pod>, kubelet: Kubelet): PodAdmission {
   requireOptions('admitPod', kubelet, [], ['declaredFeatures']);
   const { isOn, version, registry } = settle(kubelet);
-  if (!isOn) return admitted;
-  const required = requiredForScheduling(pod, version, registry);
+  const required = isOn ? requiredForScheduling(pod, version, registry) : notAPod(pod);
+  if (required === undefined) return admitted;
   if (!required.ok) return rejected(`Failed to infer pod's feature requirements: ${required.error.detail}`);
   const answer = match(required.value, kubelet.declaredFeatures);
   return answer.isMatch ? admitted : rejected(unavailable(answer.unsatisfied));
@@ -73,7 +73,8 @@ export interface PodUpdate {
 export function updatePod(oldPod: Input<Pod> | null | undefined, newPod: Input<Pod>, kubelet: Kubelet): PodUpdate {
   requireOptions('updatePod', kubelet, [], ['declaredFeatures']);
   const settled = settle(kubelet);
-  if (!settled.isOn || !oldPod) return { event: undefined, isDispatched: true };
+  const arePods = isOrWarn(oldPod, 'Pod') && isOrWarn(newPod, 'Pod');
+  if (!arePods || !settled.isOn || !oldPod) return { event: undefined, isDispatched: true };
   const problemOf = (before: Input<Pod>, after: Input<Pod>): string | undefined => {
     const required = inferForUpdate(before, after, settled);
     const answer = match(required.ok ? required.value : [], kubelet.declaredFeatures);

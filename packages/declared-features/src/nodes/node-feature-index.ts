@@ -1,6 +1,6 @@
 import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
-import { declaredFeaturesOf, nameOf } from '../reading.js';
+import { declaredFeaturesOf, isOrWarn, nameOf, onlyNodes } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { explain, type Explanation } from './explain.js';
 import { createGroupFinder, feasibleNodes, type FeasibleNodes } from './feasible.js';
@@ -18,7 +18,7 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   readonly size: number;
   /** How many different lists they declare. */
   readonly signatures: number;
-  /** Adds a node. Returns false and ignores it if it has no name. */
+  /** Adds a node. Returns false and ignores it if it has no name or is not a Node. */
   add(node: N): boolean;
   /** Updates a node. Equivalent to `add`, so repeated events are harmless. */
   update(node: N): boolean;
@@ -77,7 +77,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
   };
 
   const accept = (node: N): boolean => {
-    const name = nameOf(node);
+    const name = isOrWarn(node, 'Node') ? nameOf(node) : undefined;
     if (name === undefined) return false;
     const group = groupFor(declaredFeaturesOf(node));
     const place = places.get(name);
@@ -90,7 +90,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
     return true;
   };
 
-  for (const node of nodes) accept(node);
+  for (const node of onlyNodes(nodes)) accept(node);
 
   return {
     get size() {

@@ -1,5 +1,5 @@
 import { type Input, isRecord, type Node, type Pod } from '@gardener-inplace/api';
-import { nameOf, reasonOf, withoutDates } from '../reading.js';
+import { nameOf, reasonOf, withoutDates, wrongKind } from '../reading.js';
 import { textOf } from '../text.js';
 import { filter } from './filter.js';
 import { preFilter } from './pre-filter.js';
@@ -67,6 +67,8 @@ const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLoo
 
   const unfit: [string, string][] = [];
   const fits = (name: string, node: Input<Node> | undefined): boolean => {
+    const mistake = wrongKind(node, 'Node');
+    if (mistake !== undefined) throw new TypeError(mistake);
     if (before.status === 'Skip') return true;
     const result = node && filter(before.required, node, scheduler);
     if (result?.status === 'Success') return true;

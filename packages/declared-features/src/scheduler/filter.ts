@@ -1,7 +1,7 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
-import { declaredFeaturesOf } from '../reading.js';
+import { declaredFeaturesOf, featuresOrWarn, isOrWarn, onlyNodes, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { preFilter } from './pre-filter.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
@@ -18,7 +18,7 @@ const success: FilterResult = { status: 'Success' };
 /** The node's features that the scheduler knows. Empty while the gate is off. */
 export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly string[] => {
   const { isOn, registry } = settleScheduler(scheduler);
-  return isOn ? knownNames(registry, declaredFeaturesOf(node)) : [];
+  return isOn ? knownNames(registry, featuresOrWarn(node)) : [];
 };
 
 /**
@@ -33,6 +33,8 @@ export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly stri
  */
 export function filter(required: readonly string[] | null | undefined, node: Input<Node>, scheduler: Scheduler): FilterResult {
   const { isOn, release, registry } = settleScheduler(scheduler);
+  const mistake = wrongKind(node, 'Node');
+  if (mistake !== undefined) return { status: 'Error', reasons: [mistake] };
   if (!isOn) return success;
   if (!required) return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
   const answer = match(required, knownNames(registry, declaredFeaturesOf(node)));
@@ -52,8 +54,9 @@ export function filter(required: readonly string[] | null | undefined, node: Inp
  * ```
  */
 export function feasibleNodes<N extends Input<Node>>(pod: Input<Pod>, nodes: Iterable<N>, scheduler: Scheduler): readonly N[] {
+  if (!isOrWarn(pod, 'Pod')) return [];
   const before = preFilter(pod, scheduler);
-  if (before.status === 'Skip') return [...nodes];
+  if (before.status === 'Skip') return onlyNodes(nodes);
   if (before.status === 'Error') return [];
-  return [...nodes].filter((node) => filter(before.required, node, scheduler).status === 'Success');
+  return onlyNodes(nodes).filter((node) => filter(before.required, node, scheduler).status === 'Success');
 }

@@ -1,5 +1,5 @@
 import type { Input, Pod } from '@gardener-inplace/api';
-import { readable } from '../reading.js';
+import { readable, wrongKind } from '../reading.js';
 import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
 /** `Skip` means that Filter has nothing to do for this pod. */
@@ -24,6 +24,8 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function preFilter(pod: Input<Pod>, scheduler: Scheduler): PreFilterResult {
+  const mistake = wrongKind(pod, 'Pod');
+  if (mistake !== undefined) return { status: 'Error', detail: mistake };
   const settled = settleScheduler(scheduler);
   const preempts = settled.release === '1.37' && scheduler.featureGates?.['InPlacePodVerticalScalingSchedulerPreemption'] === true;
   if ((preempts && isResizeDeferred(pod)) || !settled.isOn) return skip;

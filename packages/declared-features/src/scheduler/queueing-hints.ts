@@ -1,6 +1,6 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { match } from '../match.js';
-import { declaredFeaturesOf, readable } from '../reading.js';
+import { featuresOrWarn, readable, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
@@ -22,8 +22,8 @@ export function registeredEvents(scheduler: Scheduler): readonly string[] {
 
 /** Element by element: another order is a change. */
 const haveSameList = (a: Input<Node> | null | undefined, b: Input<Node> | null | undefined): boolean => {
-  const before = declaredFeaturesOf(a);
-  const after = declaredFeaturesOf(b);
+  const before = featuresOrWarn(a);
+  const after = featuresOrWarn(b);
   return before.length === after.length && before.every((name, position) => name === after[position]);
 };
 
@@ -46,7 +46,7 @@ export const nodeQueueingHint = (oldNode: Input<Node> | null | undefined, newNod
 
 /** Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid needless retries. */
 export const isHelpful = (required: readonly string[], oldNode: Input<Node> | null | undefined, newNode: Input<Node>): boolean =>
-  match(required, declaredFeaturesOf(newNode)).isMatch && !(oldNode && match(required, declaredFeaturesOf(oldNode)).isMatch);
+  match(required, featuresOrWarn(newNode)).isMatch && !(oldNode && match(required, featuresOrWarn(oldNode)).isMatch);
 
 const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
 
@@ -56,6 +56,8 @@ const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
 export function podQueueingHint(pod: Input<Pod>, oldPod: Input<Pod>, newPod: Input<Pod>, scheduler: Scheduler): QueueingHint {
+  const mistake = wrongKind(pod, 'Pod') ?? wrongKind(newPod, 'Pod');
+  if (mistake !== undefined) return { ...queue, error: mistake };
   const settled = settleScheduler(scheduler);
   if (!isSince(settled.release, '1.37') && uidOf(pod) !== uidOf(newPod)) return queueSkip;
   const before = requiredByPlugin(oldPod, settled);

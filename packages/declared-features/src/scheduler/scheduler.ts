@@ -1,6 +1,6 @@
 import type { Input, Pod } from '@gardener-inplace/api';
 import { settle, type Component, type Settled } from '../component.js';
-import { requiredForScheduling, type Requirement } from '../inference.js';
+import { notAPod, requiredForScheduling, type Requirement } from '../inference.js';
 import { readable } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 
@@ -19,5 +19,6 @@ export const settleScheduler = (scheduler: Scheduler): Settled => {
 /** What the plugin infers. It does not pass the pod's status, which a built-in feature reads from 1.38 on. @internal */
 export const requiredByPlugin = (pod: Input<Pod>, { version, release, registry }: Settled): Requirement => {
   const withoutStatus = isSince(release, '1.38') ? readable(() => ({ ...pod, status: undefined })) : undefined;
-  return requiredForScheduling(withoutStatus ?? pod, version, registry);
+  // The copy of a promise or a list would pass for an empty pod.
+  return notAPod(pod) ?? requiredForScheduling(withoutStatus ?? pod, version, registry);
 };
