@@ -76,6 +76,8 @@ describe.each(vocabularies)('transitionNode in the vocabulary %s', (vocabulary) 
           const possible = rows.filter(({ from }) => from === decodeNode(node()).phase);
           const { on, to } = possible[choice % possible.length]!;
           const next = send(on, on === 'attempt-started' ? {} : { target });
+          // targets.test.ts has the rule for this refusal.
+          if (!next.ok && next.error.detail.includes('has a success for')) continue;
           if (!next.ok) throw new Error(next.error.detail);
           expect(to === 'Ready' ? ['Ready', 'Updating'] : [to]).toContain(next.phase);
           expect(decodeNode(node())).toEqual(decodeNode(next.node));
@@ -161,8 +163,9 @@ describe('transitionNode', () => {
     [bare, 'drained', { now, vocabulary: 'GEP' }, 'vocabulary must be gep or shipped'],
     [bare, 'slotGranted', { now }, 'did you mean "slot-granted"?'],
     [bare, 'slot-granted', { now, target: 'v2', owner: 'o'.repeat(254) }, 'owner must have at most 200 characters'],
-    [{ ...bare, kind: 'Pod' }, 'template-changed', { now }, 'must be a Node with a name'],
-    ['n1', 'drained', { now }, 'must be a Node with a name'],
+    [{ ...bare, kind: 'Pod' }, 'template-changed', { now }, 'must be a Node, not the kind "Pod"'],
+    ['n1', 'drained', { now }, 'must be a Node, not text'],
+    [{}, 'drained', { now }, 'must be a Node with a name'],
   ])('throws a TypeError for mistake %#', (node, event, options, message) => {
     const call = () => transitionNode(node as never, event as never, options as never);
     expect(call).toThrow(TypeError);

@@ -45,7 +45,8 @@ export type TaintEffect =
   | 'ask before reboot'
   | 'join queue'
   | 'rejoin load balancers'
-  | 'disown exclusion';
+  | 'disown exclusion'
+  | 'forget attempt';
 
 interface Context extends EncodeContext {
   /** Names the pool on its candidates. */
@@ -127,6 +128,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   },
   'join queue': (draft, _, { now }) => {
     draft.annotations[marks.waitingSince] = now;
+  },
+  'forget attempt': (draft) => {
+    draft.annotations[marks.attempt] = null;
   },
   'count rejection': (draft, found) => {
     draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);

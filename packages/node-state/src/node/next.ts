@@ -1,8 +1,9 @@
 import type { Node } from '@gardener-inplace/api';
 import { type PatchWrite, strategicPatch } from '../objects/write.js';
 import { attemptPatch, resultPatch } from './agent.js';
+import type { Attempt } from './attempt.js';
 import { decodeNode, isOrderOfOthers, isRunOver } from './decode.js';
-import { type EncodeContext, encodeEffects } from './encode.js';
+import { type EncodeContext, encodeEffects, type TaintEffect } from './encode.js';
 import type { Claim, NodeMarks } from './marks.js';
 import { type NodePatch, nodePatch } from './patch.js';
 import type { Phase } from './phase.js';
@@ -62,6 +63,12 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   const withoutCordon = found.cordoned ? undefined : helpWithoutCordon[event];
   if (withoutCordon !== undefined) return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
 
+  const other = event === 'move-seen' ? attemptAtOtherTarget(found) : undefined;
+  if (other !== undefined) {
+    const detail = `has a success for ${other.target}, not for its target ${found.claim?.target}`;
+    return refuse('MARKS_IN_THE_WAY', detail, 'send result-rejected, and it is drained and updated again');
+  }
+
   const patches = row.by === 'agent' ? [agentPatch(node, found, event, context)] : markPatches(node, found, row, context);
   const next = patches.reduce(applied, node);
   const { phase } = decodeNode(next);
@@ -69,6 +76,13 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   if (phase === row.to || (phase === 'Updating' && row.to === 'Ready'))
     return { ok: true, phase, patches: patches.map((patch) => nodePatch(node, patch)), node: next };
   return refuse('MARKS_IN_THE_WAY', `would be ${phase} instead of ${row.to} after ${event}`, helpFor(event, found));
+}
+
+/** The agent's attempt, if it names another target than the claim and was still open when the node got that claim. */
+function attemptAtOtherTarget(found: NodeMarks): Attempt | undefined {
+  const { attempt, claim } = found;
+  if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target) return undefined;
+  return attempt.ended === undefined || isRunOver(found) ? attempt : undefined;
 }
 
 function helpFor(event: NodeEvent, found: NodeMarks): string {
@@ -91,10 +105,19 @@ function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
   return { target: claim.target, since: Date.parse(ended) > Date.parse(now) ? ended : now };
 }
 
+function effectsOf({ on, then }: Transition, found: NodeMarks): (Effect | TaintEffect)[] {
+  // A planner also notes an update that was called off, to close its own record of it. A caller would take that note for a success.
+  const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
+  const other = attemptAtOtherTarget(found);
+  // Otherwise that attempt would spoil the next success too. One that has ended stays, because `drained` renews the claim for it.
+  const isSettled = on === 'already-updated' || (on === 'result-rejected' && other?.ended === undefined);
+  return [...effects, ...(userEffects[on] ?? []), ...(other !== undefined && isSettled ? (['forget attempt'] as const) : [])];
+}
+
 function markPatches(node: Node, before: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
   const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
   const found = renewed === undefined ? before : { ...before, claim: renewed };
-  const effects: Effect[] = [...row.then, ...(userEffects[row.on] ?? [])];
+  const effects = effectsOf(row, before);
   if (renewed !== undefined) effects.push('claim');
   const values: EncodeContext = {
     ...context,
@@ -130,10 +153,21 @@ function claimOf(found: NodeMarks, event: NodeEvent, { now, target = found.claim
 function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Context): NodePatch {
   const { now, vocabulary, message = 'The update failed' } = context;
   // A result belongs to the attempt that is running, even if the node has been given another target since.
-  const running = event !== 'attempt-started' && found.attempt?.ended === undefined ? found.attempt : undefined;
+  const open = found.attempt?.ended === undefined ? found.attempt : undefined;
+  const running = event === 'attempt-started' ? undefined : (open ?? attemptAtOtherTarget(found));
   const target = context.target ?? running?.target ?? found.claim?.target;
   const begun = { bootID: node.status?.nodeInfo?.bootID || 'unknown', started: now, ...running, ...(target !== undefined && { target }) };
   if (event === 'attempt-started') return { subresource: undefined, body: attemptPatch(node, begun) };
   const result = event === 'update-failed' ? 'failed' : 'successful';
-  return { subresource: undefined, body: resultPatch(node, vocabulary, { result, attempt: { ...begun, ended: now }, message }) };
+  const attempt = { ...begun, ended: endOf(target, found.claim, now) };
+  return { subresource: undefined, body: resultPatch(node, vocabulary, { result, attempt, message }) };
 }
+
+/** An attempt that ends no later than the claim passes for one of an earlier update. The agent's clock may be behind the controller's. */
+function endOf(target: string | undefined, claim: Claim | undefined, now: string): string {
+  if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since)) return now;
+  return new Date(Math.min(Date.parse(claim.since) + 1, lastMoment)).toISOString();
+}
+
+/** The last time that a Date can hold. */
+const lastMoment = 8.64e15;

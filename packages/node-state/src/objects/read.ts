@@ -1,5 +1,6 @@
 // Objects from outside are checked once, on arrival.
 import type { Input, Node, ObjectMeta } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { flag, integer, limit, list, map, object, readAs, type Reading, type Shape, text, time } from './shape.js';
 
 export const metadata = object({
@@ -73,7 +74,10 @@ export function readingOf<T>(kind: Kind, shape: Shape, found: unknown): Reading<
   if (found === undefined || found === null)
     return { value: undefined, problems: [{ path: '', detail: 'expected an object, found nothing' }] };
   const checked = checkedKindOf(found);
-  if (checked === undefined) return readAs(found, shape);
+  if (checked === undefined) {
+    warnOfKind(found, kind);
+    return readAs(found, shape);
+  }
   if (checked !== kind) throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
   return found as Reading<T>;
 }

@@ -30,8 +30,8 @@ type NarrowedState = decode.NodeState &
   );
 
 /**
- * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the inconsistent ones. It does not
- * check that it was given a Node: anything else has no marks, and is Idle.
+ * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the inconsistent ones. A promise, text,
+ * a list or another kind has no marks. It is Idle, and gets a `console.warn`.
  *
  * @example decodeNode(node).phase // 'Draining'
  */

@@ -1,5 +1,6 @@
 // The exported form of `transitionNode`: it checks the caller's arguments, and says for each event who sends it and when.
 import { marks, nearestName, nearMisses, type Node, requireOptions, requireTimestamp, toPlain } from '@gardener-inplace/api';
+import { kindProblem } from '@gardener-inplace/api/helpers';
 import { messageLimit } from '../node/agent.js';
 import type { EncodeContext } from '../node/encode.js';
 import { labelsOf, longestTarget } from '../node/marks.js';
@@ -13,7 +14,7 @@ export interface TransitionNodeOptions {
   readonly now: string | Date;
   /**
    * Your name for what the node is updated to, such as a version. Required for `slot-granted` and `retargeted`. Default for other events:
-   * the target that the node already has. Limit: 200 characters.
+   * that of the open attempt for an agent's result, and otherwise the target that the node already has. Limit: 200 characters.
    */
   readonly target?: string | undefined;
   /** Why the update failed, or why the drain was given up. It is cut after 4,096 characters. Default: a general sentence. */
@@ -39,11 +40,17 @@ export function transitionNode(node: ObjectInput<Node>, event: 'slot-granted', o
 export function transitionNode(node: ObjectInput<Node>, event: 'drained', options: TransitionNodeOptions): NodeTransition;
 /** The node's agent sends this when the node is Ready, before it changes anything. It records the attempt. */
 export function transitionNode(node: ObjectInput<Node>, event: 'attempt-started', options: TransitionNodeOptions): NodeTransition;
-/** The node's agent sends this when the node runs its target. The node stays cordoned. A success after a failure still counts. */
+/**
+ * The node's agent sends this when it has installed a target: by default that of its open attempt, or else the node's. The node stays
+ * cordoned. A success after a failure still counts.
+ */
 export function transitionNode(node: ObjectInput<Node>, event: 'update-succeeded', options: TransitionNodeOptions): NodeTransition;
 /** The node's agent sends this, with a `message`, when it gives up. The node stays cordoned. */
 export function transitionNode(node: ObjectInput<Node>, event: 'update-failed', options: TransitionNodeOptions): NodeTransition;
-/** Your controller sends this when a Succeeded node is healthy again. It removes the marks and the cordon, and the node is Idle. */
+/**
+ * Your controller sends this when a Succeeded node is healthy again. It removes the marks and the cordon, notes the target in
+ * `marks.lastUpdate`, and the node is Idle. It is refused if the success was for another target: send `result-rejected` then.
+ */
 export function transitionNode(node: ObjectInput<Node>, event: 'move-seen', options: TransitionNodeOptions): NodeTransition;
 /**
  * Your controller sends this when it has seen a result and the node stays cordoned. It removes the ready mark, so that no agent starts
@@ -96,9 +103,10 @@ export function transitionNode(node: ObjectInput<Node>, event: 'result-removed',
 export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): NodeTransition;
 export function transitionNode(node: ObjectInput<Node>, event: NodeEvent, options: TransitionNodeOptions): NodeTransition {
   requireOptions('transitionNode', options, event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now']);
+  const problem = kindProblem(node, 'Node');
+  if (problem !== undefined) throw new TypeError(`transitionNode: the first argument must be ${problem}`);
   const found = readableNode(node);
-  const kind = (node as { readonly kind?: unknown } | undefined)?.kind ?? 'Node';
-  if (!found.metadata?.name || kind !== 'Node') throw new TypeError('transitionNode: the first argument must be a Node with a name');
+  if (!found.metadata?.name) throw new TypeError('transitionNode: the first argument must be a Node with a name');
   const [mistake] = mistakesIn(event, options);
   if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
   const { now: _, message, ...given } = toPlain<Partial<EncodeContext>>(options);

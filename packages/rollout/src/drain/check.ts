@@ -1,5 +1,6 @@
 import { type Input, type Node, type Pod, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
+import { warnOfDroppedFeatures } from '../objects/read.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
 import { indexBudgets, isServing } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
@@ -43,6 +44,7 @@ export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptio
   requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
   const { persistentVolumes, policy, requiredFeatures = () => [], onNote } = options;
   const given = readNodeObjects('checkDrain', objects);
+  if (options.requiredFeatures !== undefined) for (const node of objects.nodes) warnOfDroppedFeatures(node);
   const cluster = { ...given, volumes: readVolumes(persistentVolumes ?? given.volumes) };
   const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
   const unknown = options.nodeNames.find((name) => !known.has(name));

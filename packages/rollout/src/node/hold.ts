@@ -1,4 +1,5 @@
 import { type Input, type Node, requireTime, timeOf } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { advice, blocked, type Blocker } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 import { shownTime, timestamp } from '../objects/time.js';
@@ -27,6 +28,7 @@ export interface Hold {
  */
 export function holdOf(node: Input<Node>, now: string | Date): Hold | undefined {
   const time = requireTime(now, 'holdOf: now');
+  warnOfKind(node, 'Node');
   const text = node?.metadata?.annotations?.[holdAnnotation];
   if (typeof text !== 'string') return undefined;
   const hold = parseHold(text) ?? { reason: text.slice(0, longestReason) };

@@ -10,6 +10,7 @@ import {
   type PodDisruptionBudget,
   toPlain,
 } from '@gardener-inplace/api';
+import { warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
 import type { CheckedObject, ObjectInput } from '@gardener-inplace/node-state';
 import { checkedAs, readableMetadata, readAs, readingOf } from '@gardener-inplace/node-state/internal';
 import { shapes, template } from './shapes.js';
@@ -46,13 +47,20 @@ export function readObject<Kind extends keyof Kinds>(kind: Kind, found: ObjectIn
   return { value, problems, metadata: value?.metadata ?? readableMetadata(found), [checkedAs]: kind };
 }
 
+/** Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are none". */
+function isList<T>(found: readonly T[] | undefined): found is readonly T[] {
+  if (Array.isArray(found)) return true;
+  warnOfKind(found, 'array');
+  return false;
+}
+
 /** The readable objects of a list, and what was left out. `name` is how a message refers to the list. */
 export function readList<Kind extends keyof Kinds>(
   kind: Kind,
   found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
   name: string = kind,
 ): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
-  if (!Array.isArray(found)) return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
+  if (!isList(found)) return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
   const objects: Kinds[Kind][] = [];
   const unreadable: Unreadable[] = [];
   for (let index = 0; index < found.length; index += 1) {
@@ -71,6 +79,9 @@ const readableOr =
   (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
     readingOf<Kinds[Kind]>(kind, shapes[kind], found).value ?? { ...empty, metadata: readableMetadata(found) };
 
+/** For functions that read a node's declared features. Call it with the caller's own object: a checked copy has lost its class. */
+export const warnOfDroppedFeatures = (node: ObjectInput<Node>): void => warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
+
 const emptyTemplate: MachineTemplate = { spec: { class: {} } };
 
 export const readablePod = readableOr('Pod', {});
@@ -83,7 +94,7 @@ export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate
 
 /** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
 export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | undefined): readonly T[] =>
-  Array.isArray(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];
+  isList(objects) ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each))) : [];
 
 type Named = { readonly metadata?: ObjectMeta };
 

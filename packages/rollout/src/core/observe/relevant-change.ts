@@ -2,6 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableNode, readMarks, suffixedKeys } from '@gardener-inplace/node-state/internal';
 import { holdAnnotation } from '../../node/hold.js';
+import { warnOfDroppedFeatures } from '../../objects/read.js';
 import { devicesOf } from './baseline.js';
 
 /**
@@ -10,8 +11,10 @@ import { devicesOf } from './baseline.js';
  *
  * @example if (hasRelevantChange(before, after)) queue.add(pool);
  */
-export const hasRelevantChange = (before: ObjectInput<Node>, after: ObjectInput<Node>): boolean =>
-  relevantPart(readableNode(before)) !== relevantPart(readableNode(after));
+export function hasRelevantChange(before: ObjectInput<Node>, after: ObjectInput<Node>): boolean {
+  for (const node of [before, after]) warnOfDroppedFeatures(node);
+  return relevantPart(readableNode(before)) !== relevantPart(readableNode(after));
+}
 
 function relevantPart(node: Node): string {
   const { metadata, spec, status } = node;

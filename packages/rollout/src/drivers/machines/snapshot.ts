@@ -8,6 +8,7 @@ import {
   type PodDisruptionBudget,
   requireOptions,
 } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { Leader, ObjectInput } from '@gardener-inplace/node-state';
 import { flag, list, map, object, readAs, type Shape, text } from '@gardener-inplace/node-state/internal';
 import { volumeList } from '../../drain/local-volumes.js';
@@ -131,6 +132,7 @@ export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
 
 /** A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is empty, and nothing is decided. */
 export function requireLists(objects: Partial<SnapshotObjects>): void {
+  warnOfKind(objects, 'snapshot');
   const isWrapped = (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
   if (isWrapped || requiredLists.some((name) => objects?.[name] !== undefined))
     requireOptions('The objects of a pool', objects, [], requiredLists);
@@ -147,7 +149,7 @@ export function requireLists(objects: Partial<SnapshotObjects>): void {
 export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
   const found: Partial<SnapshotObjects> | CheckedSnapshot = typeof input === 'object' && input !== null ? input : {};
   if (isChecked in found) return found;
-  requireLists(found);
+  requireLists(typeof input === 'string' ? input : found);
   const deployments = readList('MachineDeployment', found.deployments, 'deployments');
   const machineSets = readList('MachineSet', found.machineSets, 'machineSets');
   const machines = readList('Machine', found.machines, 'machines');
