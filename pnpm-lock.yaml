@@ -663,6 +663,9 @@ importers:
         specifier: workspace:^
         version: link:../../packages/worker-pool
     devDependencies:
+      '@gardener-inplace/admission-handlers':
+        specifier: workspace:^
+        version: link:../../packages/admission-handlers
       '@gardener-inplace/state-machine':
         specifier: workspace:^
         version: link:../../packages/state-machine

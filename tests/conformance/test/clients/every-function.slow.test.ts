@@ -1,9 +1,12 @@
 import { decodeNode } from '@gardener-inplace/state-machine';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import fc from 'fast-check';
 import { featureCalls, stateMachineCalls } from './node-calls.js';
 import { fromClient, fromYaml, now, type Objects, plain, quotedTime, rollout } from './objects.js';
 import { apiCalls, validationCalls, workerPoolCalls } from './shoot-calls.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 type Call = (objects: Objects) => unknown;
 

@@ -1,0 +1,107 @@
+import * as handlers from '@gardener-inplace/admission-handlers';
+import * as features from '@gardener-inplace/declared-features';
+import * as nodeState from '@gardener-inplace/node-state';
+import * as rollout from '@gardener-inplace/rollout';
+import * as validation from '@gardener-inplace/validation';
+import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
+import { dump } from 'js-yaml';
+import { type Judge, judges, rightObjects } from './judges.js';
+import { now, plain, snapshotOf } from './objects.js';
+
+const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
+beforeEach(() => void warn.mockClear());
+afterAll(() => warn.mockRestore());
+
+/** What callers pass by mistake in place of an object. */
+const mistakes: Readonly<Record<string, (object: object) => unknown>> = {
+  'a promise': (object) => Promise.resolve(object),
+  'YAML text': (object) => dump(object, { noRefs: true }),
+  'the bytes of a file': (object) => Buffer.from(JSON.stringify(object)),
+  'an array': (object) => [object],
+  'a Kubernetes list': (object) => ({ kind: 'List', items: [object] }),
+  'a list without a kind': (object) => ({ items: [object] }),
+  'another kind': (object) => ({ ...object, kind: 'ConfigMap' }),
+  'an item of a typed list of another kind': () => ObjectSerializer.deserialize({ metadata: { name: 'a' } }, 'V1Service', ''),
+  'the function that loads it': (object) => () => object,
+};
+
+async function isSilentYes([, , saysYes, throws]: Judge, given: unknown): Promise<boolean> {
+  warn.mockClear();
+  try {
+    return (await saysYes(given as never)) && warn.mock.calls.length === 0;
+  } catch (error) {
+    if (throws && error instanceof TypeError) return false;
+    throw error;
+  }
+}
+
+describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge) => {
+  const right = rightObjects[judge[1]];
+
+  it('says yes quietly to the right object, also without its kind', async () => {
+    const { kind: _kind, ...partial } = right;
+    expect([await isSilentYes(judge, right), await isSilentYes(judge, partial)]).toEqual([true, true]);
+  });
+
+  it('gives no silent yes to the wrong kind of thing', async () => {
+    const passed: string[] = [];
+    for (const [mistake, make] of Object.entries(mistakes)) if (await isSilentYes(judge, make(right))) passed.push(mistake);
+    expect(passed).toEqual([]);
+  });
+});
+
+/** These take none of the four kinds, or only the result of a function in the table. */
+const otherFunctions = `
+  defaultPool defaultShoot duplicate fieldPath forbidden invalid notSupported required runRules semanticallyEqual toStatus
+  validateMachineDeployment validateOperatingSystemConfig validateWorkerResource
+  createRegistry defaultGates difference discover featureSet featureSetOf formatFeatureSet forVersion isFeatureName isMechanismOn isSubset
+  knownNames leftovers match recommendedMaxVersion registeredEvents registeredNames registryFor releaseOf reportedFeatures requirementsOf
+  retiredFeatures staleFeatures storedFeatures validateDeclaredFeatures
+  answerReview extenderRoute featureGateWarnings inPlacePoolHandler machineDeploymentHandler reviewProblem reviewRoute
+  holdsSlot possibleTransitions transitionFor
+  checkPolicy explainNodePool forecastPool holdPatch rolloutHistory setAsideWrite`;
+
+it('a new function at these roots needs a row in the table, or an entry in the list of the others', () => {
+  const known = [...judges.map(([call]) => call.split(':')[0]), ...otherFunctions.split(/\s+/)];
+  const exported = [validation, features, handlers, nodeState, rollout].flatMap((root) => Object.entries<unknown>(root));
+  expect(exported.filter(([name, value]) => typeof value === 'function' && !known.includes(name))).toEqual([]);
+});
+
+describe('the whole of an argument that holds objects', () => {
+  const snapshot = snapshotOf(plain);
+  const pool = { metadata: { name: 'a' }, spec: { nodeSelector: {}, upToDate: ['true'], apply: ['true'] } };
+  const promised = (value: unknown) => Promise.resolve(value) as never;
+
+  it.each<[string, () => unknown]>([
+    ['a snapshot that is a promise', () => rollout.planPool(promised(snapshot), {}, now)],
+    ['a snapshot that is text', () => rollout.planPool('nodes: []' as never, {}, now)],
+    ['nodes that are a promise', () => rollout.poolSnapshots({ ...snapshot, nodes: promised([]) })],
+    ['pods that are a Kubernetes list', () => rollout.planPool({ ...snapshot, pods: { items: [] } as never }, {}, now)],
+    ['surroundings that are a promise', () => handlers.judgeInPlacePool(pool, promised({}))],
+    ['nodes that are text', () => features.createNodeFeatureIndex('kind: Node' as never)],
+  ])('gets one warning: %s', (_, call) => {
+    call();
+    expect(warn.mock.calls).toEqual([[expect.any(TypeError)]]);
+  });
+});
+
+describe('a workload', () => {
+  const template = { spec: plain.pod.spec };
+
+  it.each([
+    ['a Deployment', { kind: 'Deployment', spec: { template } }],
+    ['a Deployment from a list', { spec: { template } }],
+    ['a CronJob from a list', { spec: { jobTemplate: { spec: { template } } } }],
+  ])('is not taken for a pod that needs nothing: %s', (_, workload) => {
+    expect(features.requiredForScheduling(workload as never, '1.36.1')).toEqual({
+      ok: false,
+      error: { code: 'WRONG_KIND', detail: 'expected a Pod, not a workload: pass its pod template' },
+    });
+  });
+
+  it('has a pod template that counts as a pod, also as a class of the client', () => {
+    const typed = ObjectSerializer.deserialize(template, 'V1PodTemplateSpec', '') as typeof template;
+    expect(features.requiredForScheduling(typed as never, '1.36.1')).toEqual({ ok: true, value: ['UserNamespacesHostNetworkSupport'] });
+  });
+});
