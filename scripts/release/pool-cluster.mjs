@@ -22,6 +22,9 @@ const programs = {
 
 const script = (line) => `#!/bin/sh\ncd "$INPLACE_ROOT" || exit 2\n${line}\n`;
 
+/** The flag that sets the clock of a Node process ahead. The clocks of the controller and the agent read `Date.now`. */
+const clockAhead = (milliseconds) => `--import=data:text/javascript,const { now } = Date; Date.now = () => now() + ${milliseconds};`;
+
 export const podOn = (nodeName) => ({
   metadata: {
     namespace: 'default',
@@ -42,7 +45,9 @@ export const podOn = (nodeName) => ({
 export const startPoolCluster = async (folder, libraries, spec) => {
   const load = (name) => import(pathToFileURL(join(libraries, name, 'dist/index.js')).href);
   const [{ resources }, { startTestCluster }] = await Promise.all([load('api'), load('test-cluster')]);
-  const cluster = await startTestCluster();
+  let skippedMilliseconds = 0;
+  const now = () => new Date(Date.now() + skippedMilliseconds);
+  const cluster = await startTestCluster({ now });
   const { store } = cluster;
   const read = (name, file) => (existsSync(join(folder, name, file)) ? readFileSync(join(folder, name, file), 'utf8') : undefined);
   const write = (name, files) => writeFiles(join(folder, name), files);
@@ -89,7 +94,9 @@ export const startPoolCluster = async (folder, libraries, spec) => {
   };
   const start = async (name, file) => {
     await kill(name);
-    const child = spawn(process.execPath, [file, '--config', join(folder, name, 'config')], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const flags = skippedMilliseconds === 0 ? [] : [clockAhead(skippedMilliseconds)];
+    const args = [...flags, file, '--config', join(folder, name, 'config')];
+    const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (log = `${log}${name}: ${text}`.slice(-5000)));
     processes.set(name, { file, child, ended: once(child, 'exit') });
   };
@@ -106,13 +113,20 @@ export const startPoolCluster = async (folder, libraries, spec) => {
   const pods = () => store.list(resources.pods);
 
   return {
-    ...{ cluster, resources, nodes, pods, pool, host, write },
+    ...{ cluster, kubeconfig, resources, now, nodes, pods, pool, host, write },
     remove: (name, file) => rmSync(join(folder, name, file), { force: true }),
     isComplete: () => pool().status?.conditions.some(({ type, status }) => type === 'Complete' && status === 'True') === true,
     /** Kills the programs that run, and starts those of these directories of packages. A running command goes on. */
     run: async ({ controller, agents }) => {
       await start('controller', join(controller, 'controller/dist/bin.js'));
       for (const name of hostNames) await start(name, join(agents, 'node-agent/dist/bin.js'));
+    },
+    /** Lets time pass at once. For the programs, it is as if they had been down for so long. */
+    skip: async (milliseconds) => {
+      const running = [...processes];
+      await Promise.all(running.map(([name]) => kill(name)));
+      skippedMilliseconds += milliseconds;
+      for (const [name, { file }] of running) await start(name, file);
     },
     /** Ends evicted pods and reboots hosts until the condition holds. */
     until: async (condition) => {

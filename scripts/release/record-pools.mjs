@@ -1,17 +1,38 @@
 // Records half-finished InPlacePool rollouts under the programs of a release, for test/stored of controller and node-update.
+// Names of courses after the checkout record only those.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { podOn, startPoolCluster } from './pool-cluster.mjs';
+import { hostNames, podOn, startPoolCluster } from './pool-cluster.mjs';
 import { byKey, openRelease } from './recording.mjs';
+import { runIn } from './sandbox.mjs';
 
 const { packages, load, createSeries, store: storeSeries } = await openRelease('record-pools.mjs');
 const { marks } = await load('api');
 const { candidate, hostReport, selected } = marks;
 
+const week = 7 * 24 * 60 * 60_000;
+
+/** The journal's deadlines count from the boot. */
+const uptime = () => Number(process.hrtime.bigint() / 1_000_000n);
+
 const says = (world, reason) => world.pool().status?.conditions.some((each) => each.reason === reason) === true;
 
 const isFirstUpdated = (world) => world.pool().status?.updatedNodes === 1;
+
+const hasInRecord = (world, field) => world.pool().status?.record?.includes(`"${field}"`) === true;
+
+/** The hosts run `prepare` at the same time, so now and then another one takes the turn of `node-1`. */
+const requireOrder = (world) => {
+  const [first, ...others] = hostNames.map((name) => world.host(name).history.includes('apply'));
+  if (!first && others.includes(true)) throw new Error('Another node was updated before node-1. Record this course again.');
+};
+
+const changePool = (world, change) => {
+  const { metadata, spec, ...pool } = world.pool();
+  const changed = { ...pool, metadata: { ...metadata, generation: metadata.generation + 1 }, spec: { ...spec, ...change } };
+  world.cluster.store.put(world.resources.inPlacePools, changed);
+};
 
 /** The application crashes on the canary for five minutes, which stops the rollout. Then its pod is deleted. */
 const crashOnCanary = async (world, until) => {
@@ -27,8 +48,30 @@ const crashOnCanary = async (world, until) => {
   const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }], containerStatuses: [container] };
   const pod = { ...podOn('node-1'), status };
   store.put(world.resources.pods, pod);
-  await until(() => JSON.stringify(world.pool().status).includes('stands'));
+  await until(() => hasInRecord(world, 'stands'));
   store.remove(world.resources.pods, pod.metadata);
+};
+
+/** The application that has stopped `v2` is deleted. A week later the pool gets `v3`, for which the verdict lapses. */
+const lapse = async (world, until) => {
+  await crashOnCanary(world, until);
+  for (const { metadata } of world.pods()) world.cluster.store.remove(world.resources.pods, metadata);
+  await until(() => hasInRecord(world, 'goneSince'));
+  await world.skip(week);
+  changePool(world, { target: 'v3' });
+  await until(() => hasInRecord(world, 'lapsedAt'));
+};
+
+/** All hosts are up to date. The second request comes while the first node runs `apply`, and has to wait. */
+const requestTwo = async (world, until) => {
+  const plugin = [process.execPath, join(packages, 'cli/dist/bin.js')];
+  const request = (name) =>
+    runIn(packages, [...plugin, 'request', name, '--reason', 'GPU error', '--yes', '--kubeconfig', world.kubeconfig]);
+  await until(() => world.isComplete());
+  await request('node-1');
+  await until(() => world.host('node-1').history.includes('apply'));
+  await request('node-2');
+  world.remove('node-1', 'held');
 };
 
 /** Each course ends half way. The pool is paused until all hosts have answered, so that `node-1` goes first. */
@@ -39,13 +82,19 @@ const courses = {
   manual: { spec: { orchestrationType: 'Manual' }, isOver: isFirstUpdated },
   'load-balancers': { spec: { policy: { loadBalancerDelay: '20s' } }, isOver: isFirstUpdated, isForAgent: false },
   verdict: { spec: { policy: { canary: 1, soak: '1m' } }, meanwhile: crashOnCanary, isOver: () => true, isForAgent: false },
+  lapsed: { spec: { policy: { canary: 1, soak: '1h' } }, meanwhile: lapse, isOver: (world) => says(world, 'Soaking'), isForAgent: false },
+  requested: {
+    spec: { target: 'v1' },
+    files: { held: '' },
+    meanwhile: requestTwo,
+    isOver: (world) => world.host('node-2').history.includes('apply'),
+  },
 };
 
 const record = async (name, { spec, files = {}, meanwhile, isOver, isForAgent = true }, folder) => {
   const world = await startPoolCluster(folder, packages, { ...spec, paused: true });
-  const forController = createSeries((changes) => ({ now: new Date().toISOString(), changes }));
-  // The journal's deadlines count from the boot.
-  const forAgent = createSeries((changes) => ({ now: Date.now(), uptime: Number(process.hrtime.bigint() / 1_000_000n), ...changes }));
+  const forController = createSeries((changes) => ({ now: world.now().toISOString(), changes }));
+  const forAgent = createSeries((changes) => ({ now: world.now().getTime(), uptime: uptime(), ...changes }));
   const note = () => {
     const [pool, nodes] = [world.pool(), world.nodes()];
     forController.add(byKey([pool, ...nodes, ...world.pods()]));
@@ -54,6 +103,7 @@ const record = async (name, { spec, files = {}, meanwhile, isOver, isForAgent = 
   const until = (condition) =>
     world.until(() => {
       note();
+      requireOrder(world);
       return condition();
     });
   try {
@@ -61,17 +111,11 @@ const record = async (name, { spec, files = {}, meanwhile, isOver, isForAgent = 
     world.cluster.onWrite(note);
     await world.run({ controller: packages, agents: packages });
     await until(() => world.nodes().every(({ metadata }) => metadata.annotations?.[hostReport] !== undefined));
-    const { store } = world.cluster;
-    const pool = world.pool();
-    store.put(world.resources.inPlacePools, {
-      ...pool,
-      metadata: { ...pool.metadata, generation: 2 },
-      spec: { ...pool.spec, paused: false },
-    });
+    changePool(world, { paused: false });
     if (spec.orchestrationType === 'Manual') {
       await until(() => world.nodes().every(({ metadata }) => metadata.labels[candidate] !== undefined));
       const [node] = world.nodes();
-      store.put(world.resources.nodes, {
+      world.cluster.store.put(world.resources.nodes, {
         ...node,
         metadata: { ...node.metadata, labels: { ...node.metadata.labels, [selected]: 'true' } },
       });
@@ -85,7 +129,11 @@ const record = async (name, { spec, files = {}, meanwhile, isOver, isForAgent = 
   if (isForAgent) storeSeries('node-update', `pool-${name}`, forAgent);
 };
 
-for (const [name, course] of Object.entries(courses)) {
+const named = process.argv.slice(3);
+const unknown = named.find((name) => !Object.hasOwn(courses, name));
+if (unknown !== undefined) throw new Error(`There is no course ${unknown}. The courses are ${Object.keys(courses).join(', ')}.`);
+
+for (const name of named.length > 0 ? named : Object.keys(courses)) {
   const folder = mkdtempSync(join(tmpdir(), 'gardener-inplace-pool-'));
-  await record(name, course, folder).finally(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  await record(name, courses[name], folder).finally(() => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
 }
