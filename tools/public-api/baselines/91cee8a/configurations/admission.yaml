@@ -1,0 +1,3 @@
+kubernetesVersion: 1.37.2
+inPlacePools: true
+controllerNamespace: inplace
