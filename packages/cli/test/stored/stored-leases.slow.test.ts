@@ -30,7 +30,7 @@ const at = (time: string) => ({ now: () => new Date(`2026-11-30T${time}:00Z`) })
 const lease = () => shoot.cluster.store.list(resources.leases)[0];
 
 // No call repeats the flags: canary, soak and limit come from the Lease.
-describe.each(['1330c7a', '417bbd0', '0d44562'])('a rollout that the conductor of %s left half way', (release) => {
+describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a'])('a rollout that the conductor of %s left half way', (release) => {
   it.each(['canary-away', 'soaking', 'failed'])('%s: the record opens whole', async (name) => {
     await open(release, name);
     const stored = JSON.parse(lease()?.metadata.annotations?.[recordKey] ?? '') as StoredRecord;

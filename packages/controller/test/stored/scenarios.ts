@@ -80,7 +80,7 @@ const again = (name: string, release: string): Scenario => ({
 export const scenarios: readonly Scenario[] = [
   ...firstScenarios,
   withCanary,
-  ...['417bbd0', '0d44562'].flatMap((release) =>
+  ...['417bbd0', '0d44562', '91cee8a'].flatMap((release) =>
     ['canary-shipped', 'failed-gep', 'manual-shipped', 'retargeted-shipped'].map((name) => again(name, release)),
   ),
 ];

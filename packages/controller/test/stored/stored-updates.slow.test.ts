@@ -89,9 +89,12 @@ async function goOnFrom(state: StoredState) {
   return { store, updated, nodes, pass, finish, retry };
 }
 
-describe.each(['417bbd0', '0d44562'])('a rollout that runNodeRollout of %s left half way, with the option update', (release) => {
+describe.each(['417bbd0', '0d44562', '91cee8a'])('a rollout that runNodeRollout of %s left half way, with the option update', (release) => {
   const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
-  const moments = statesOf('stopped').map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
+  const all = statesOf('stopped').map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
+  // To save time, a later release gets only the last state for each combination of phases.
+  const isTriedInFull = ['417bbd0', '0d44562'].includes(release);
+  const moments = isTriedInFull ? all : [...new Map(all.map((moment) => [moment.phases, moment])).values()];
 
   it.each(moments)('goes on from state $index, $phases, and repeats only an update that has no result', async ({ state }) => {
     const waiting = nodesOf(state).filter((node) => !hasReachedTarget(node) && phaseOf(node) !== 'Succeeded');

@@ -4,6 +4,7 @@ import { mergePatch } from '@gardener-inplace/api/helpers';
 import { transitionNode } from '@gardener-inplace/node-state';
 import { readiness } from '@gardener-inplace/node-state/agent';
 import { paths } from '../../src/index.js';
+import { parsePoolJournal } from '../../src/pools/journal.js';
 import { pool } from '../pools/fixture.js';
 import { createHost, type Host } from '../pools/host.js';
 import { readStates } from './stored-node.js';
@@ -27,8 +28,8 @@ const runOf = ({ journal = '{}' }: StoredHost) => (JSON.parse(journal) as { pool
 /** Today's agent on the host, whose command died with the earlier agent. */
 async function wakeUp({ now, uptime, spec, node, journal, bootID, ...versions }: StoredHost): Promise<Host> {
   const host = createHost(pool(spec, 'metal'), {
-    ask: () => ({ exitCode: versions.running === 'v2' ? 0 : 1 }),
-    apply: () => void (versions.installed = 'v2'),
+    ask: () => ({ exitCode: versions.running === spec.target ? 0 : 1 }),
+    apply: () => void (versions.installed = spec.target!),
     reboot: () => {
       versions.running = versions.installed;
       host.boot();
@@ -53,7 +54,7 @@ function order(host: Host, ...events: readonly ('retry-requested' | 'drained')[]
   }
 }
 
-describe.each(['19d03a0', '417bbd0', '0d44562'])('a host of an InPlacePool whose agent of %s was killed', (release) => {
+describe.each(['19d03a0', '417bbd0', '0d44562', '91cee8a'])('a host of an InPlacePool whose agent of %s was killed', (release) => {
   const statesOf = (course: string) => readStates<StoredHost>(release, `pool-${course}`);
 
   /** What is left to do at each step of the journal's run. */
@@ -99,6 +100,38 @@ describe.each(['19d03a0', '417bbd0', '0d44562'])('a host of an InPlacePool whose
       order(host, 'retry-requested', 'drained');
       await host.pass(2);
       expect([host.result(), host.done]).toEqual(['successful', ['apply', 'reboot']]);
+    }
+  });
+});
+
+describe.each(['91cee8a'])('a host that is up to date, and whose agent of %s was killed during a requested update', (release) => {
+  const states = readStates<StoredHost>(release, 'pool-requested');
+  const ordered = states.filter((state) => runOf(state) !== undefined || readiness(state.node).ready);
+
+  it('opens the journal whole, with the request in its run', () => {
+    const journals = states.filter((state) => runOf(state) !== undefined).map(({ journal }) => journal!);
+    expect(journals.length).toBeGreaterThan(3);
+    for (const journal of journals) {
+      const read = parsePoolJournal(new TextEncoder().encode(journal));
+      expect(read).toEqual(JSON.parse(journal));
+      expect(read?.pool?.run).toMatchObject({ request: 'pool=metal GPU error', isOnRequest: true });
+    }
+  });
+
+  it('reboots once from every moment, and removes the request', async () => {
+    expect(ordered.map((state) => runOf(state)?.step)).toEqual(expect.arrayContaining([undefined, 'apply', 'reboot', 'report']));
+    for (const [index, state] of ordered.entries()) {
+      const host = await wakeUp(state);
+      const hasRebooted = state.bootID !== states[0]!.bootID;
+      const left = runOf(state)?.step === 'reboot' ? ['reboot'] : ['apply', 'reboot'];
+      await host.pass(2);
+      expect({
+        index,
+        result: host.result(),
+        report: host.report()?.state,
+        done: host.done,
+        request: host.node().metadata?.annotations?.[marks.updateRequest],
+      }).toEqual({ index, result: 'successful', report: 'up-to-date', done: hasRebooted ? [] : left, request: undefined });
     }
   });
 });
