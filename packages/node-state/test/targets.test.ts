@@ -3,6 +3,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
+import { resultPatch } from '../src/agent.js';
 import { decodeNode, type NodeEvent, possibleTransitions, transitionNode } from '../src/index.js';
 import { patched } from './api-server.js';
 
@@ -49,11 +50,25 @@ describe.each([1, 0])('with %d s between events', (pace) => {
     ['already-updated beside an open attempt', 'v2', `${movedOn}, already-updated`],
     ['a label, on a node without any attempt', 'v2', `${updatedAgain}, label`],
     ['a label, on a node with the attempt of an earlier update', 'v2', `${begun}, update-succeeded, move-seen, ${updatedAgain}, label`],
+    ['a label, after an earlier update that a label ended', 'v2', `${begun}, label, move-seen, ${updatedAgain}, label`],
     ['a success without an attempt', 'v2', `${begun}, update-failed, retargeted v2, drained, update-succeeded`],
   ])('%s ends the update to %s', (_, target, steps) => {
     const node = after(bare, `${steps}, move-seen`, pace);
     expect([decodeNode(node).phase, node.spec?.unschedulable, notedTarget(node)]).toEqual(['Idle', false, target]);
   });
+});
+
+it("a late success from resultPatch does not end the new update, although the agent's clock is behind", () => {
+  const node = after(bare, movedOn);
+  const attempt = { target: 'v1', bootID: 'b', started: at(-600), ended: at(-500) };
+  const reported = mergePatch(node, resultPatch(node, 'shipped', { result: 'successful', attempt })) as Node;
+  expect(() => after(reported, 'move-seen')).toThrow('success for v1');
+});
+
+it('the attempt of the last update does not spoil a label, whoever has marked the node ready', () => {
+  const updated = after(bare, `${begun}, update-succeeded, move-seen`);
+  const next = transitionNode(after(updated, 'template-changed'), 'slot-granted', { now: at(60), target: 'v2' });
+  expect(next.ok && notedTarget(after(next.node, 'label, move-seen'))).toBe('v2');
 });
 
 it('a drain that is given up notes no target', () => {
@@ -111,6 +126,6 @@ it('after any sequence of events, the noted target is one for which a success ca
       expect(notedTarget(node)).toBe(event === 'move-seen' ? installed : before);
     }
   });
-  fc.assert(holds, { numRuns: 200, seed: 94 });
+  fc.assert(holds, { numRuns: 200, seed: 1 });
   expect(Math.min(ended, refused)).toBeGreaterThan(5);
 });

@@ -78,11 +78,21 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   return refuse('MARKS_IN_THE_WAY', `would be ${phase} instead of ${row.to} after ${event}`, helpFor(event, found));
 }
 
-/** The agent's attempt, if it names another target than the claim and was still open when the node got that claim. */
+/** The agent's attempt, if it names another target than the claim and is not that of the last update. */
 function attemptAtOtherTarget(found: NodeMarks): Attempt | undefined {
-  const { attempt, claim } = found;
+  const { attempt, claim, lastUpdate = '' } = found;
   if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target) return undefined;
-  return attempt.ended === undefined || isRunOver(found) ? attempt : undefined;
+  const isOfLastUpdate = attempt.ended !== undefined && !isRunOver(found) && lastUpdate.startsWith(`${attempt.target}@`);
+  return isOfLastUpdate ? undefined : attempt;
+}
+
+/** Whether the event removes the attempt, which would otherwise spoil a later success. */
+function endsAttempt(event: NodeEvent, found: NodeMarks): boolean {
+  const isOpen = found.attempt !== undefined && found.attempt.ended === undefined;
+  // A success that was only a label has left it open.
+  if (event === 'move-seen' || event === 'result-rejected') return isOpen;
+  if (attemptAtOtherTarget(found) === undefined) return false;
+  return event === 'already-updated' || (event === 'drained' && !isOpen);
 }
 
 function helpFor(event: NodeEvent, found: NodeMarks): string {
@@ -108,10 +118,7 @@ function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
 function effectsOf({ on, then }: Transition, found: NodeMarks): (Effect | TaintEffect)[] {
   // A planner also notes an update that was called off, to close its own record of it. A caller would take that note for a success.
   const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
-  const other = attemptAtOtherTarget(found);
-  // Otherwise that attempt would spoil the next success too. One that has ended stays, because `drained` renews the claim for it.
-  const isSettled = on === 'already-updated' || (on === 'result-rejected' && other?.ended === undefined);
-  return [...effects, ...(userEffects[on] ?? []), ...(other !== undefined && isSettled ? (['forget attempt'] as const) : [])];
+  return [...effects, ...(userEffects[on] ?? []), ...(endsAttempt(on, found) ? (['forget attempt'] as const) : [])];
 }
 
 function markPatches(node: Node, before: NodeMarks, row: Transition, context: Context): readonly NodePatch[] {
@@ -153,8 +160,8 @@ function claimOf(found: NodeMarks, event: NodeEvent, { now, target = found.claim
 function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Context): NodePatch {
   const { now, vocabulary, message = 'The update failed' } = context;
   // A result belongs to the attempt that is running, even if the node has been given another target since.
-  const open = found.attempt?.ended === undefined ? found.attempt : undefined;
-  const running = event === 'attempt-started' ? undefined : (open ?? attemptAtOtherTarget(found));
+  const isAnswered = found.attempt?.ended !== undefined && attemptAtOtherTarget(found) === undefined;
+  const running = event === 'attempt-started' || isAnswered ? undefined : found.attempt;
   const target = context.target ?? running?.target ?? found.claim?.target;
   const begun = { bootID: node.status?.nodeInfo?.bootID || 'unknown', started: now, ...running, ...(target !== undefined && { target }) };
   if (event === 'attempt-started') return { subresource: undefined, body: attemptPatch(node, begun) };
@@ -163,11 +170,8 @@ function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Con
   return { subresource: undefined, body: resultPatch(node, vocabulary, { result, attempt, message }) };
 }
 
-/** An attempt that ends no later than the claim passes for one of an earlier update. The agent's clock may be behind the controller's. */
+/** A late result ends after the new claim, also by a slow clock. Otherwise it could pass for that of the last update. */
 function endOf(target: string | undefined, claim: Claim | undefined, now: string): string {
   if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since)) return now;
-  return new Date(Math.min(Date.parse(claim.since) + 1, lastMoment)).toISOString();
+  return new Date(Date.parse(claim.since) + 1).toJSON() ?? now;
 }
-
-/** The last time that a Date can hold. */
-const lastMoment = 8.64e15;
