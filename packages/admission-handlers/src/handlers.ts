@@ -80,12 +80,13 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
     { shoot: null },
     optionsNow(() => fixed),
   );
-  const ignored = unknownOptions(fixed);
   return (request) => {
     if (passes(request)) return allowed;
     const shoot = (request.object ?? null) as Shoot;
     const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
-    const settings = { ...optionsNow(optionsOf, fixed), ...decoded };
+    const current = optionsOf();
+    const settings = { ...optionsNow(() => current, fixed), ...decoded };
+    const ignored = unknownOptions({ ...fixed, ...current });
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
     const judge = (found: unknown): Verdict => {

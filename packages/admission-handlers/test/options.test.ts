@@ -88,7 +88,7 @@ describe('a mistake in the options', () => {
 
   it('is not an unknown key that resembles none, which only gets a warning', () => {
     const options = { cloudProfileOf, logger: 1, optionsOf: () => ({ tenant: 'a' }) };
-    const warnings = ['the option "logger" is unknown, and has no effect'];
+    const warnings = ['logger', 'tenant'].map((name) => `the option "${name}" is unknown, and has no effect`);
     expect(shootHandler(options as never)(request(change))).toEqual({ allowed: true, warnings });
   });
 });

@@ -29,9 +29,11 @@ export function wrongKind(value: unknown, kind: 'Pod' | 'Node' | 'ResourceSlice'
 /** Whether a value may be a pod or a node. Warns if not, for functions whose result has no place for an error. */
 export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean => readable(() => warnOfKind(value, kind)) !== true;
 
-/** The entries that may be nodes; the others get a warning. Text is one such entry, not a list of letters. */
-export const onlyNodes = <N>(nodes: Iterable<N>): N[] =>
-  (typeof nodes === 'string' ? [nodes as N] : [...nodes]).filter((node) => isOrWarn(node, 'Node'));
+/** The entries that may be of this kind; the others get a warning. Text is one such entry, not a list of letters or bytes. */
+export function onlyOf<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
+  const isText = typeof entries === 'string' || ArrayBuffer.isView(entries);
+  return (isText ? [entries as T] : [...entries]).filter((entry) => isOrWarn(entry, kind));
+}
 
 const featuresPath = [['status', 'declaredFeatures']];
 

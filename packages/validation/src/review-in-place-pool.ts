@@ -74,7 +74,7 @@ export function reviewInPlacePool(given: Input<InPlacePool>, surroundings: InPla
 
   const { pools, serverVersion, namespace } = surroundings;
   warnOfKind(surroundings, 'set of options');
-  const nodes = [...(surroundings.nodes ?? [])].filter((node) => !warnOfKind(node, 'Node')) as readonly Node[];
+  const nodes = [surroundings.nodes ?? []].flat().filter((node) => !warnOfKind(node, 'Node')) as readonly Node[];
   const pool = withPlainSelector(given as InPlacePool);
   const name = pool.metadata?.name ?? '';
   const readable = (pools ?? []).filter((each) => checkStructure('InPlacePool', each, { unknownFields: 'ignore' }).length === 0);

@@ -8,6 +8,7 @@ import {
   type Shoot,
   type Worker,
 } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { shootAdmission, type AdmissionRequest } from './model/admission.js';
 import type { ValidationOptions } from './model/input.js';
 import { namespacedProfileState, profileState } from './model/profile-state.js';
@@ -60,6 +61,7 @@ function withProfileErrors(
   request: Omit<Parameters<typeof admitShoot>[0], 'cloudProfile'>,
   options: ShootValidationOptions,
 ): readonly FieldError[] {
+  warnOfKind(options, 'set of options');
   const cloudProfile = options?.cloudProfile ?? undefined;
   if (cloudProfile === undefined) return errors;
   // Both sets of rules report a field that cannot be read.

@@ -8,8 +8,11 @@ interface ClientClass {
 }
 
 /** The fields that the class of an object can hold. Undefined if it is not a class of the client. */
-export const fieldsOfClass = (object: object): Fields | undefined =>
-  (object.constructor as ClientClass | undefined)?.getAttributeTypeMap?.();
+export function fieldsOfClass(object: object): Fields | undefined {
+  // JSON may have a member of that name.
+  const made: unknown = object.constructor;
+  return typeof made === 'function' ? (made as ClientClass).getAttributeTypeMap?.() : undefined;
+}
 
 /** Each class is asked once for each field, which also keeps a list of thousands to one warning. */
 const asked = new WeakMap<object, Set<string>>();

@@ -1,4 +1,5 @@
 import { toPlain, type Input } from '../input/input.js';
+import { warnOfKind } from '../input/kinds.js';
 import type { Shoot } from '../kinds/shoot.js';
 import { operations } from '../marks.js';
 import { shown } from './shown.js';
@@ -11,6 +12,7 @@ import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
  * @source V-SHOOT-18; GEP-0031 "ManualInPlaceUpdate strategy"
  */
 export function forceReading(shoot: Input<Shoot>): Reading<boolean> {
+  warnOfKind(shoot, 'Shoot');
   const annotations = shoot?.metadata?.annotations ?? {};
   const gep = annotations[operations.gepForceAnnotation] ?? undefined;
   const shipped = annotations[operations.annotation] === operations.force;

@@ -1,4 +1,5 @@
 import { toPlain, type Input } from '../input/input.js';
+import { warnOfKind } from '../input/kinds.js';
 import type { Shoot, ShootStatus } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
 import { isManualInPlace } from '../shoot/update-strategy.js';
@@ -45,6 +46,7 @@ const nameSet = ({ auto, manual }: PendingWorkers): string => JSON.stringify([..
  * @source Gardener, `SetInPlaceUpdatePendingWorkers`
  */
 export function pendingWorkersOf(shoot: Input<Shoot>): Reading<PendingWorkers | undefined> {
+  warnOfKind(shoot, 'Shoot');
   const gep = readGep(shoot);
   const shipped = readShipped(shoot?.status);
   const conflicts =

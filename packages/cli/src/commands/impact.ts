@@ -127,7 +127,10 @@ async function fromServer(call: Call, file: FileObject, options: JudgeShootOptio
   // The server removes operations such as `reconcile` when it accepts them.
   const annotations = { ...answer.shoot.metadata?.annotations, ...manifest.metadata?.annotations };
   const shoot = { ...answer.shoot, metadata: { ...answer.shoot.metadata, annotations } };
-  const review = reviewShoot({ ...answer, shoot }, { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 });
+  const review = reviewShoot(
+    { old: answer.old, shoot, cloudProfile: answer.cloudProfile },
+    { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },
+  );
   // The server's verdict counts; only what --strict asks for is added.
   return changeOf(review, [...answer.errors, ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-'))]);
 }

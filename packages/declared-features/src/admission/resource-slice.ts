@@ -1,4 +1,5 @@
 import type { Input, Node } from '@gardener-inplace/api';
+import { warnOfDroppedFields } from '@gardener-inplace/api/helpers';
 import { draExtraNodeAllocatableResources, draNodeAllocatableResources } from '../features/dra-node-allocatable-resources.js';
 import { featuresOrWarn, nameOf, wrongKind } from '../reading.js';
 import { isSince, type Release } from '../registry/releases.js';
@@ -45,6 +46,7 @@ export const admitResourceSlice = (
   if (!isResourceSlice(request.object)) return badRequest(`expected a ResourceSlice but got a ${kindOf(request.object, 'ResourceSlice')}`);
   const mistake = wrongKind(request.object, 'ResourceSlice');
   if (mistake !== undefined) return badRequest(mistake);
+  warnOfDroppedFields(request.object, [['spec', 'devices', 'nodeAllocatableResources']]);
   const { metadata, spec } = request.object;
   const { name: feature } = isSince(release, '1.38') ? draExtraNodeAllocatableResources : draNodeAllocatableResources;
 

@@ -1,6 +1,6 @@
 import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
-import { declaredFeaturesOf, isOrWarn, nameOf, onlyNodes } from '../reading.js';
+import { declaredFeaturesOf, isOrWarn, nameOf, onlyOf } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { explain, type Explanation } from './explain.js';
 import { createGroupFinder, feasibleNodes, type FeasibleNodes } from './feasible.js';
@@ -90,7 +90,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
     return true;
   };
 
-  for (const node of onlyNodes(nodes)) accept(node);
+  for (const node of onlyOf('Node', nodes)) accept(node);
 
   return {
     get size() {

@@ -1,5 +1,5 @@
 import type { Input, Pod } from '@gardener-inplace/api';
-import { isOrWarn, readable } from '../reading.js';
+import { onlyOf, readable } from '../reading.js';
 import type { NodePlan } from './node-plan.js';
 import { missingForKubelet, missingOn, type PodClass, type PodClassifier } from './pod-classes.js';
 import { isTerminal, isTied, referenceTo, type PodReference } from './pods.js';
@@ -32,8 +32,7 @@ export const departuresOf = (pods: Iterable<Input<Pod>>, plans: ReadonlyMap<stri
   const ignored: AffectedPod[] = [];
   const departures: Departure[] = [];
   const unreadable: (PodReference & { readonly detail: string })[] = [];
-  for (const pod of typeof pods === 'string' ? [pods] : pods) {
-    if (!isOrWarn(pod, 'Pod')) continue;
+  for (const pod of onlyOf('Pod', pods)) {
     const plan = plans.get(readable(() => pod.spec?.nodeName) ?? '');
     if (!plan?.isChanging || isTerminal(pod)) continue;
     const answer = classifier.classOf(pod);

@@ -1,5 +1,5 @@
 import type { Input, Node } from '@gardener-inplace/api';
-import { nameOf, onlyNodes, readable } from '../reading.js';
+import { nameOf, onlyOf, readable } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { outlookAfter, outlookBefore, sightingOf, type NodeChange, type Outlook, type Sighting } from './outlook.js';
 
@@ -52,7 +52,7 @@ export const planNodes = (
   const changeOf = changeFor(changes);
   const prospects = new Map<NodeChange | undefined, Map<string, Prospect>>();
   const plans = new Map<string, NodePlan>();
-  for (const node of onlyNodes(nodes)) {
+  for (const node of onlyOf('Node', nodes)) {
     const name = nameOf(node);
     if (name === undefined) continue;
     const change = changeOf(name);

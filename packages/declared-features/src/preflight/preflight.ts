@@ -1,5 +1,6 @@
 import { newestMinor } from '../registry/releases.js';
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { Registry } from '../registry/registry.js';
 import { isLater, readVersion } from '../version.js';
 import { blockedNode, byNode, type BlockedNode } from './blocked.js';
@@ -63,7 +64,9 @@ export interface Preflight {
 export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Preflight {
   requireOptions('preflight', input, ['nodes', 'pods', 'change']);
   const { nodes, pods, change, controlPlaneVersion, registry } = input;
-  const plans = planNodes(nodes, [change].flat(), registry);
+  const changes = [change].flat();
+  for (const each of changes) warnOfKind(each, 'NodeChange');
+  const plans = planNodes(nodes, changes, registry);
   const all = [...plans.values()];
   const versions = new Set(
     all.flatMap(({ prospect: { before, after } }) => [before.version, after.version]).filter((version) => version !== undefined),

@@ -1,7 +1,7 @@
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
 import { createNodeFeatureIndex } from '../nodes/node-feature-index.js';
-import { nameOf, onlyNodes, readable } from '../reading.js';
+import { nameOf, onlyOf, readable } from '../reading.js';
 import { referenceTo } from './pods.js';
 
 /** The nodes that `strandedPods` considers draining, and the cluster that would have to take their pods. */
@@ -37,7 +37,7 @@ const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
 export function strandedPods(input: StrandedPodsInput<Input<Node>, Input<Pod>>): Readonly<Record<string, string>> {
   requireOptions('strandedPods', input, ['nodes', 'allNodes', 'podsOf'], ['kubernetesVersion']);
   const { nodes, allNodes, podsOf, kubernetesVersion } = input;
-  const index = createNodeFeatureIndex(onlyNodes(allNodes).filter(canTakePods));
+  const index = createNodeFeatureIndex(onlyOf('Node', allNodes).filter(canTakePods));
   const reasonFor = (name: string): string | undefined => {
     for (const pod of podsOf(name)) {
       const required = requiredForScheduling(pod, kubernetesVersion);
@@ -51,7 +51,7 @@ export function strandedPods(input: StrandedPodsInput<Input<Node>, Input<Pod>>):
     return undefined;
   };
   return Object.fromEntries(
-    onlyNodes(nodes).flatMap((node) => {
+    onlyOf('Node', nodes).flatMap((node) => {
       const name = nameOf(node) ?? '';
       const reason = reasonFor(name);
       return reason === undefined ? [] : [[name, reason] as const];

@@ -1,4 +1,5 @@
 import { type Input, isRecord, type Node, type Pod } from '@gardener-inplace/api';
+import { kindProblem } from '@gardener-inplace/api/helpers';
 import { nameOf, reasonOf, withoutDates, wrongKind } from '../reading.js';
 import { textOf } from '../text.js';
 import { filter } from './filter.js';
@@ -82,6 +83,7 @@ const answer = (args: Input<ExtenderArgs>, scheduler: Scheduler, known: InputLoo
     return { ...noFailure, NodeNames: fitting, FailedAndUnresolvableNodes: Object.fromEntries(unfit) };
   }
   const list = field(args, 'Nodes');
+  if (!Array.isArray(list?.items) && kindProblem(list, 'NodeList') !== undefined) return failure('Nodes must be an object with items');
   const items = Array.isArray(list?.items) ? list.items : [];
   const fitting = items.filter((node) => fits(nameOf(node) ?? '', node ?? {}));
   return {

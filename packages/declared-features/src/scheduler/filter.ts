@@ -1,7 +1,7 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
-import { declaredFeaturesOf, featuresOrWarn, isOrWarn, onlyNodes, wrongKind } from '../reading.js';
+import { declaredFeaturesOf, featuresOrWarn, isOrWarn, onlyOf, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { preFilter } from './pre-filter.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
@@ -56,7 +56,7 @@ export function filter(required: readonly string[] | null | undefined, node: Inp
 export function feasibleNodes<N extends Input<Node>>(pod: Input<Pod>, nodes: Iterable<N>, scheduler: Scheduler): readonly N[] {
   if (!isOrWarn(pod, 'Pod')) return [];
   const before = preFilter(pod, scheduler);
-  if (before.status === 'Skip') return onlyNodes(nodes);
+  if (before.status === 'Skip') return onlyOf('Node', nodes);
   if (before.status === 'Error') return [];
-  return onlyNodes(nodes).filter((node) => filter(before.required, node, scheduler).status === 'Success');
+  return onlyOf('Node', nodes).filter((node) => filter(before.required, node, scheduler).status === 'Success');
 }

@@ -1,4 +1,5 @@
 import { toPlain, type Input, type OperatingSystemConfig, type Result } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { reducedOperatingSystemConfig } from '../node-config/node-agent-secret.js';
 import { map } from '../result.js';
 import { isAbsent, sameContent } from '../values.js';
@@ -38,6 +39,7 @@ export function diffOperatingSystemConfig(
   desiredInput: Input<OperatingSystemConfig>,
   facts: NodeFacts,
 ): Result<OperatingSystemConfigChanges> {
+  for (const each of [appliedInput, desiredInput]) warnOfKind(each, 'OperatingSystemConfig');
   const applied = toPlain<OperatingSystemConfig | undefined>(appliedInput);
   const desired = toPlain<OperatingSystemConfig>(desiredInput);
   const { hostName } = facts ?? {};

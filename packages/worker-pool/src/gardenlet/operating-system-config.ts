@@ -20,6 +20,7 @@ import {
   type Unit,
   type Vocabulary,
 } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { agentSecretNameOf } from '../hash/agent-secret-name.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { lastInitiationTime } from '../hash/rotation-time.js';
@@ -129,6 +130,7 @@ export function inPlaceSectionOf(
   pool: Input<ShootWorker>,
   purpose: OperatingSystemConfigSpec['purpose'],
 ): OperatingSystemConfigInPlaceUpdates | undefined {
+  warnOfKind(shoot, 'Shoot');
   if (purpose !== 'reconcile' || !isInPlace(pool?.updateStrategy)) return undefined;
   const credentialsRotation = rotationTimes(shoot?.status?.credentials, pool.name);
   return {

@@ -18,6 +18,7 @@ import {
   type Vocabulary,
   type Worker,
 } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
@@ -32,8 +33,10 @@ import { entryOf, isAbsent, listOf, plainShoot } from '../values.js';
  * ```
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
-export const desiredHashOf = (shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> =>
-  hashOfPool(shoot, pool, shoot?.status?.credentials);
+export function desiredHashOf(shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> {
+  warnOfKind(shoot, 'Shoot');
+  return hashOfPool(shoot, pool, shoot?.status?.credentials);
+}
 
 /** The same for one pool after the other. @internal */
 export function hashesOfPools(shoot: Shoot): (pool: ShootWorker) => Result<string> {

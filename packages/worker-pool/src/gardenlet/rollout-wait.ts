@@ -9,6 +9,7 @@ import {
   type MachineDeployment,
   type MachineSet,
 } from '@gardener-inplace/api';
+import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { countOf, isAbsent, listOf, shown } from '../values.js';
 
 /** A MachineDeployment with the sets and machines that show how far its rollout is, for `rolloutAnswer`. */
@@ -48,6 +49,7 @@ export interface RolloutAnswer {
  * @source Gardener, `waitUntilWantedMachineDeploymentsAvailable`
  */
 export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]): RolloutAnswer {
+  if (!Array.isArray(rolloutsInput)) warnOfKind(rolloutsInput, 'array');
   for (const rollout of listOf(rolloutsInput)) requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);
   const rollouts = toPlain<readonly DeploymentRollout[]>(rolloutsInput);
   const known = listOf(rollouts);

@@ -1,5 +1,6 @@
 // Every function at a package's root that judges or matches a Shoot, a profile, a node or a pod, once for each such argument.
 import * as handlers from '@gardener-inplace/admission-handlers';
+import * as api from '@gardener-inplace/api';
 import * as features from '@gardener-inplace/declared-features';
 import * as states from '@gardener-inplace/state-machine';
 import * as validation from '@gardener-inplace/validation';
@@ -69,6 +70,12 @@ const shootJudges: readonly Judge[] = [
   ['asUpdateOf', 'Shoot', (given) => hasAnswered(validation.asUpdateOf(given, shoot))],
   ['generationChange: old', 'Shoot', (given) => hasAnswered(pools.generationChange(given, shoot))],
   ['generationChange: shoot', 'Shoot', (given) => hasAnswered(pools.generationChange(shoot, given))],
+  ['desiredHashOf', 'Shoot', (given) => hasAnswered(pools.desiredHashOf(given, plain.pool))],
+  ['agentSecretNameOf', 'Shoot', (given) => hasAnswered(pools.agentSecretNameOf(given, plain.pool))],
+  ['inPlaceSectionOf', 'Shoot', (given) => hasAnswered(pools.inPlaceSectionOf(given, plain.pool, 'reconcile'))],
+  ['normalizeOperations', 'Shoot', (given) => hasAnswered(pools.normalizeOperations(given))],
+  ['pendingWorkersOf', 'Shoot', (given) => hasAnswered(api.pendingWorkersOf(given))],
+  ['forceReading', 'Shoot', (given) => hasAnswered(api.forceReading(given))],
   ['manualConstraint', 'Shoot', (given) => hasAnswered(pools.manualConstraint(given))],
   ['addPendingPools', 'Shoot', (given) => hasAnswered(pools.addPendingPools(given, plain.worker))],
   ['releaseManualPools', 'Shoot', (given) => hasAnswered(pools.releaseManualPools(given, plain.worker))],

@@ -3,6 +3,7 @@ import * as features from '@gardener-inplace/declared-features';
 import * as nodeState from '@gardener-inplace/node-state';
 import * as rollout from '@gardener-inplace/rollout';
 import * as validation from '@gardener-inplace/validation';
+import * as pools from '@gardener-inplace/worker-pool';
 import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
 import { dump } from 'js-yaml';
@@ -51,7 +52,7 @@ describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge
   });
 });
 
-/** These take none of the four kinds, or only the result of a function in the table. */
+/** These judge none of the four kinds, or only through a function in the table. */
 const otherFunctions = `
   defaultPool defaultShoot duplicate fieldPath forbidden invalid notSupported required runRules semanticallyEqual toStatus
   validateMachineDeployment validateOperatingSystemConfig validateWorkerResource
@@ -60,11 +61,16 @@ const otherFunctions = `
   retiredFeatures staleFeatures storedFeatures validateDeclaredFeatures
   answerReview extenderRoute featureGateWarnings inPlacePoolHandler machineDeploymentHandler reviewProblem reviewRoute
   holdsSlot possibleTransitions transitionFor
-  checkPolicy explainNodePool forecastPool holdPatch rolloutHistory setAsideWrite`;
+  checkPolicy explainNodePool forecastPool holdPatch rolloutHistory setAsideWrite
+  buildMachineDeployments buildOperatingSystemConfig checkNodeConfig collectFiles compareKubeletConfig detectOsVersion diffFiles
+  diffOperatingSystemConfig diffUnits inPlaceHash inPlaceHashItems isMinorUpdate isSameOsVersion lastInitiationTime machineDeploymentHealth
+  maintenanceVersions mergeUnits minorUpdateResult needsEmptyNode nodeAgentSecretOf operatingSystemConfigKey operationsIn osMatchResult
+  recordedHashes reducedOperatingSystemConfig renderKubeletConfig reviewNodeConfig rollingHashItems rolloutAnswer rotationChanges
+  runningOsVersionFor secretChecksum shareOf shareOfBudget wakesShootStatus workerPoolHash`;
 
 it('a new function at these roots needs a row in the table, or an entry in the list of the others', () => {
   const known = [...judges.map(([call]) => call.split(':')[0]), ...otherFunctions.split(/\s+/)];
-  const exported = [validation, features, handlers, nodeState, rollout].flatMap((root) => Object.entries<unknown>(root));
+  const exported = [validation, pools, features, handlers, nodeState, rollout].flatMap((root) => Object.entries<unknown>(root));
   expect(exported.filter(([name, value]) => typeof value === 'function' && !known.includes(name))).toEqual([]);
 });
 
@@ -79,11 +85,22 @@ describe('the whole of an argument that holds objects', () => {
     ['nodes that are a promise', () => rollout.poolSnapshots({ ...snapshot, nodes: promised([]) })],
     ['pods that are a Kubernetes list', () => rollout.planPool({ ...snapshot, pods: { items: [] } as never }, {}, now)],
     ['surroundings that are a promise', () => handlers.judgeInPlacePool(pool, promised({}))],
+    ['a change that is a promise', () => features.preflight({ nodes: [], pods: [], change: promised({}) })],
+    ['a profile in place of the options', () => validation.validateShootCreate(plain.shoot, rightObjects.CloudProfile as never)],
+    ['rollouts that are a promise', () => pools.rolloutAnswer(promised([]))],
+    ['a node config that is a promise', () => pools.diffOperatingSystemConfig(plain.config, promised(plain.config), {} as never)],
+    ['pods that are the bytes of a file', () => features.preflight({ nodes: [], pods: Buffer.from('kind: Pod') as never, change: {} })],
+    ['surrounding nodes that are text', () => validation.reviewInPlacePool(pool, { nodes: 'kind: Node' as never })],
     ['nodes that are text', () => features.createNodeFeatureIndex('kind: Node' as never)],
   ])('gets one warning: %s', (_, call) => {
     call();
     expect(warn.mock.calls).toEqual([[expect.any(TypeError)]]);
   });
+});
+
+it('a member named constructor is data like any other', () => {
+  const odd = { constructor: { getAttributeTypeMap: 1 } };
+  expect(nodeState.decodeNode(odd as never).phase).toBe('Idle');
 });
 
 describe('a workload', () => {
