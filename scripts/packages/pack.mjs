@@ -2,13 +2,21 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { inRoot, packageNames, readJson, root } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
-/** The entries that a user can import, without patterns and without package.json itself. */
+/** @typedef {{ folder: string, name: string, manifest: Record<string, any>, entries: string[] }} Published */
+
+/**
+ * The entries that a user can import, without patterns and without package.json itself.
+ * @param {{ name: string, exports: object }} manifest
+ */
 const entriesOf = ({ name, exports }) =>
   Object.keys(exports)
     .filter((key) => key !== './package.json' && !key.includes('*'))
     .map((key) => name + key.slice(1));
 
-/** What is published, as it stands in the workspace. */
+/**
+ * What is published, as it stands in the workspace.
+ * @returns {Published[]}
+ */
 export const published = () =>
   packageNames()
     .map((folder) => ({ folder, manifest: readJson(inRoot('packages', folder, 'package.json')) }))
@@ -21,16 +29,28 @@ export const published = () =>
  */
 export const noRegistry = '--@gardener-inplace:registry=unpublished';
 
-/** The packages and all of ours that they need, each after its dependencies. */
+/**
+ * A path as one word of a command that is printed for the user's shell.
+ * @param {string} path
+ */
+export const quoted = (path) => (/^[\w@./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`);
+
+/**
+ * The packages and all of ours that they need, each after its dependencies.
+ * @param {Published[]} packages
+ */
 export const withDependencies = (packages) => {
   const all = published();
-  const names = ({ name, manifest }) => [...all.filter((each) => manifest.dependencies?.[each.name]).flatMap(names), name];
-  return [...new Set(packages.flatMap(names))].map((name) => all.find((each) => each.name === name));
+  /** @type {(pkg: Published) => string[]} */
+  const names = ({ name, manifest }) => [...all.filter((each) => manifest['dependencies']?.[each.name]).flatMap(names), name];
+  return [...new Set(packages.flatMap(names))].flatMap((name) => all.filter((each) => each.name === name));
 };
 
-/** npx takes thirty times as long to find pnpm as pnpm takes to pack, so its answer is kept. */
-export const findPnpm = async () => {
-  const { packageManager } = readJson(inRoot('package.json'));
+/**
+ * npx takes thirty times as long to find pnpm as pnpm takes to pack, so its answer is kept.
+ * @param {string} packageManager such as `pnpm@10`; by default the pnpm of this repository
+ */
+export const findPnpm = async (packageManager = readJson(inRoot('package.json')).packageManager) => {
   const note = inRoot('.cache', `${packageManager}.path`);
   const known = existsSync(note) ? readFileSync(note, 'utf8') : '';
   if (existsSync(known)) return known;

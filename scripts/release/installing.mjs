@@ -55,7 +55,7 @@ const runDocumented = async (cwd, major, script) =>
   runIn(cwd, ['sh', '-ec', script], { ...(await withNpm(major)), npm_config_yes: 'true' });
 
 /** Until the packages are published, no way of installing may ask a registry for them. */
-const assertNeverAsked = async (registry) => assert.deepEqual(await (await fetch(`${registry}-/asked`)).json(), []);
+export const assertNeverAsked = async (registry) => assert.deepEqual(await (await fetch(`${registry}-/asked`)).json(), []);
 
 /** npx keeps each URL's installation forever, and ours is different in every rehearsal. */
 const forgetNpxInstallation = async (project, sandboxFolder) => {
@@ -87,7 +87,7 @@ export const installFromGit = (major) => async (sandbox) => {
   await assertNeverAsked(sandbox.registry);
 };
 
-const assertOnly = async (user, folders) => {
+export const assertOnly = async (user, folders) => {
   assert.deepEqual(readdirSync(join(user, 'node_modules', scope)), folders);
   const packages = published().filter(({ folder }) => folders.includes(folder));
   assert.deepEqual(await loadEntries(packages, user), []);

@@ -4,6 +4,7 @@ import { stage } from '../stages/stage.mjs';
 import { publishImageAndChart } from './image-and-chart.mjs';
 import { installByName, installFromGit, installFromClone, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
 import { mixes } from './mixed-pools.mjs';
+import { installIntoPnpmProject, installIntoPnpmWorkspace } from './pnpm-projects.mjs';
 import { publish, publishFix, version } from './publishing.mjs';
 import { mixWith, previousReleases, rollBackTo } from './rollback.mjs';
 import { createSandbox, support } from './sandbox.mjs';
@@ -39,6 +40,10 @@ const stepsFor = (all, previous) => [
     { title: `npm ${major}: npx from a git URL runs the quickstart`, run: npxFromGit(major) },
     { title: `npm ${major}: npm install from a git URL`, run: installFromGit(major) },
     { title: `npm ${major}: a library and the plugin from a clone`, run: installFromClone(major) },
+  ]),
+  ...[9, 10, 12].flatMap((major) => [
+    { title: `pnpm ${major}: install.mjs in a project, and a frozen install`, run: installIntoPnpmProject(major) },
+    { title: `pnpm ${major}: install.mjs in a workspace, an update and a failure`, run: installIntoPnpmWorkspace(major) },
   ]),
   { title: 'npm run pack, and its install line', run: installTarballs },
   { title: 'versions and changelogs', run: version, isEssential: true },

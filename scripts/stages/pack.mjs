@@ -1,12 +1,10 @@
 // The way from a clone into a user's project, for as long as the packages are not on npm.
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { noRegistry, pack, published, withDependencies } from '../packages/pack.mjs';
+import { noRegistry, pack, published, quoted, withDependencies } from '../packages/pack.mjs';
 import { build } from './build.mjs';
 import { inRoot, readJson, root } from './root.mjs';
 import { run } from './stage.mjs';
-
-const quoted = (path) => (/^[\w@./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`);
 
 const folders = () => published().map(({ folder }) => folder);
 const find = (wanted) => published().find(({ folder, name }) => wanted === folder || wanted === name);
@@ -25,13 +23,13 @@ const answerWithUsage = (usage, args, problem) => {
 };
 
 /**
- * npm must get the tarballs of all our packages that are needed in one call, or it asks the registry for the others.
+ * Builds and packs the named packages and all of ours that they need, into the clone's `tarballs`.
  * @param {(packed: { name: string, tarball: string }[]) => number | Promise<number>} use
  */
-const withTarballs = async (names, out, use) => {
+const withTarballs = async (names, use) => {
   const needed = withDependencies(names.map(find));
   const built = await build({ projects: needed.map(({ folder }) => `packages/${folder}`), types: true, quiet: true });
-  return built === 0 ? use(await pack(needed, out)) : built;
+  return built === 0 ? use(await pack(needed, inRoot('tarballs'))) : built;
 };
 
 /**
@@ -40,37 +38,16 @@ const withTarballs = async (names, out, use) => {
  */
 export const packCommand = async (args) =>
   answerWithUsage('npm run pack -- [PACKAGE...]\n\nWithout a name, it packs all.', args) ??
-  withTarballs(args.length === 0 ? folders() : args, inRoot('tarballs'), (packed) => {
-    console.error('\nRun this in your project:\n');
+  withTarballs(args.length === 0 ? folders() : args, (packed) => {
+    console.error('\nIn a project that uses pnpm, Yarn or Bun, run scripts/install.mjs. With npm, you can also run this:\n');
     console.log(`npm install ${noRegistry} ${packed.map(({ tarball }) => quoted(tarball)).join(' ')}`);
     return 0;
   });
 
 const installUsage = `node CLONE/scripts/install.mjs [--save-dev | --global] PACKAGE...
 
-Builds the packages and those they depend on, packs them into ./vendor, and installs them with npm.`;
-
-/** Installs into the project in `cwd`. If that fails, its tarballs stay those that its lock file knows. */
-const installInto = async (cwd, names, isDev) => {
-  const [manifest, vendor] = [join(cwd, 'package.json'), join(cwd, 'vendor')];
-  // Without one, npm would change the nearest project above.
-  if (!existsSync(manifest)) writeFileSync(manifest, '{}\n');
-  const earlier = (existsSync(vendor) ? readdirSync(vendor) : [])
-    .filter((name) => /^gardener-inplace-.*\.tgz$/.test(name))
-    .map((name) => ({ path: join(vendor, name), bytes: readFileSync(join(vendor, name)) }));
-  const install = (flag, packed) => run('npm', ['install', flag, noRegistry, ...packed.map(({ tarball }) => tarball)], { cwd });
-  return withTarballs(names, vendor, async (packed) => {
-    const { dependencies = {} } = readJson(manifest);
-    const code = await install(isDev ? '--save-dev' : '--save-prod', packed);
-    if (code !== 0) {
-      for (const { path, bytes } of earlier) writeFileSync(path, bytes);
-      return code;
-    }
-    // npm has moved these to devDependencies, although the project runs on them.
-    const moved = isDev ? packed.filter(({ name }) => name in dependencies) : [];
-    return moved.length === 0 ? 0 : install('--save-prod', moved);
-  });
-};
+Builds the packages and those they depend on, packs them into ./vendor, and installs them with the project's
+package manager: npm or pnpm. For Yarn and Bun, it prints the steps. --global uses npm.`;
 
 const isJson = (path) => {
   try {
@@ -91,7 +68,7 @@ const folderProblem = (cwd) => {
 };
 
 /**
- * `node ../gardener-inplace/scripts/install.mjs validation`. The project keeps its tarballs, so `npm ci` needs no clone.
+ * `node ../gardener-inplace/scripts/install.mjs validation`.
  * @param {string[]} args
  */
 export const installCommand = async (args) => {
@@ -102,8 +79,10 @@ export const installCommand = async (args) => {
   const problem = isGlobal ? undefined : folderProblem(cwd);
   const usageCode = answerWithUsage(installUsage, names, names.length === 0 ? 'Name at least one package.' : problem);
   if (usageCode !== undefined) return usageCode;
-  if (!isGlobal) return installInto(cwd, names, flags.length > 0);
-  return withTarballs(names, inRoot('tarballs'), (packed) =>
-    run('npm', ['install', '--global', noRegistry, ...packed.map(({ tarball }) => tarball)], { cwd }),
-  );
+  return withTarballs(names, async (packed) => {
+    if (isGlobal) return run('npm', ['install', '--global', noRegistry, ...packed.map(({ tarball }) => tarball)], { cwd });
+    // It imports `yaml`, which a new clone has only after the build.
+    const { installInto } = await import('../installer/install.mjs');
+    return installInto(cwd, packed, flags.length > 0);
+  });
 };

@@ -5,11 +5,14 @@ import { root } from './root.mjs';
 /**
  * Stage lines go to standard error where standard output belongs to a machine, as with `bench --json`.
  * @param {'stdout' | 'stderr'} target
+ * @returns {(line: string) => void}
  */
 export const reporterTo = (target) => (line) => process[target].write(`${line}\n`);
 
 /**
  * Runs one stage and says how long it took. The work answers with an exit code, or with nothing for success.
+ * @param {string} title
+ * @param {() => number | undefined | Promise<number | undefined>} work
  * @returns {Promise<number>} the exit code
  */
 export const stage = async (title, work, report = reporterTo('stdout')) => {
@@ -24,6 +27,9 @@ export const stage = async (title, work, report = reporterTo('stdout')) => {
 
 /**
  * Runs a program to its end with its output passed through; never reads from a terminal unless asked to.
+ * @param {string} program
+ * @param {string[]} args
+ * @param {{ env?: Record<string, string>, cwd?: string, stdio?: import('node:child_process').StdioOptions }} [options]
  * @returns {Promise<number>} its exit code
  */
 export const run = (program, args, { env = {}, cwd = root, stdio = ['ignore', 'inherit', 'inherit'] } = {}) =>
@@ -36,6 +42,7 @@ export const run = (program, args, { env = {}, cwd = root, stdio = ['ignore', 'i
     child.on('close', (code, signal) => resolve(code ?? (signal === 'SIGINT' ? 130 : 143)));
   });
 
+/** @type {(args: string[], options?: Parameters<typeof run>[2]) => Promise<number>} */
 export const node = (args, options) => run(process.execPath, args, options);
 
 /** Where the output of a child goes when our standard output must stay clean. */

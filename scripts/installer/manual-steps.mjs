@@ -1,0 +1,39 @@
+// What to do in a project that uses Yarn or Bun. Both take the tarballs, given one line in `resolutions` for each package.
+/** @import { Packed } from './edits.mjs' */
+/** @import { Project } from './project.mjs' */
+import { join } from 'node:path';
+import { quoted } from '../packages/pack.mjs';
+import { hashedName, sectionFor, specifiersOf } from './edits.mjs';
+import { fieldsOf } from './project.mjs';
+
+/** @type {(project: Project, packed: Packed[], isDev: boolean) => string} */
+export const manualSteps = ({ folder, root, manager }, packed, isDev) => {
+  const vendor = join(root, 'vendor');
+  const manifest = join(folder, 'package.json');
+  const fields = fieldsOf(manifest);
+  /** @type {Record<string, Record<string, string>>} */
+  const sections = {};
+  for (const [name, specifier] of Object.entries(specifiersOf(packed, root, folder)))
+    (sections[sectionFor(fields, name, isDev)] ??= {})[name] = specifier;
+  // Bun ignores `resolutions` in a project that has `overrides`.
+  const overrides = manager === 'bun' && fieldsOf(join(root, 'package.json'))['overrides'] ? 'overrides' : 'resolutions';
+
+  /** @param {object} value */
+  const members = (value) => JSON.stringify(value, undefined, 2).slice(2, -2);
+  return `This project uses ${manager}, which this script does not run. Nothing was changed. To install the packages:
+
+1. Copy the tarballs:
+
+  mkdir -p ${quoted(vendor)}
+${packed.map(({ tarball }) => `  cp ${quoted(tarball)} ${quoted(join(vendor, hashedName(tarball)))}`).join('\n')}
+
+2. Merge this into ${manifest}:
+
+${members(sections)}
+
+3. Merge this into ${join(root, 'package.json')}. Without it, ${manager} asks the registry for these names, which are not ours there:
+
+${members({ [overrides]: specifiersOf(packed, root, root) })}
+
+4. Run \`${manager} install\`. Commit vendor/, package.json and the lock file.`;
+};
