@@ -34,6 +34,12 @@ const fetchesByName = (line) =>
     .some((words) => !words.includes('--no') && words.some((word) => ourName.test(word)));
 
 /**
+ * Whether the line sends our scope to the reader's own registry, and runs the next line only if that has worked.
+ * @param {string} line
+ */
+const setsRegistryFirst = (line) => line.trim() === `printf '\\n@${name}:registry=%s\\n' "\${REGISTRY:?}" >> .npmrc &&`;
+
+/**
  * The lines of a file that name an address that we don't own, or fetch one of our packages from a registry.
  * @param {string} text
  * @returns {{ index: number, what: string }[]} lines count from 0
@@ -44,6 +50,7 @@ export const unownedAddresses = (text) => {
   const continued = (index) => (lines[index]?.endsWith('\\') ? lines[index].slice(0, -1) + continued(index + 1) : (lines[index] ?? ''));
   return lines.flatMap((line, index) => {
     if (hasAddress(line)) return [{ index, what: "an address that we don't own (link by a relative path)" }];
+    if (setsRegistryFirst(lines[index - 1] ?? '')) return [];
     return fetchesByName(continued(index)) ? [{ index, what: "a name that we don't own on npm (use scripts/install.mjs)" }] : [];
   });
 };

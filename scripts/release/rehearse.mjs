@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { build } from '../stages/build.mjs';
 import { stage } from '../stages/stage.mjs';
+import { publishToCompany } from './company-registry.mjs';
 import { publishImageAndChart } from './image-and-chart.mjs';
 import { installByName, installFromGit, installFromClone, installTarballs, npxFromGit, quickstartFromRegistry } from './installing.mjs';
 import { mixes } from './mixed-pools.mjs';
@@ -45,6 +46,7 @@ const stepsFor = (all, previous) => [
     { title: `pnpm ${major}: install.mjs in a project, and a frozen install`, run: installIntoPnpmProject(major) },
     { title: `pnpm ${major}: install.mjs in a workspace, an update and a failure`, run: installIntoPnpmWorkspace(major) },
   ]),
+  { title: "a company's registry: publish twice, and install with pnpm and npm", run: publishToCompany },
   { title: 'npm run pack, and its install line', run: installTarballs },
   { title: 'versions and changelogs', run: version, isEssential: true },
   { title: 'publish without a token', run: publish, isEssential: true },

@@ -35,6 +35,9 @@ const environment = {
   npm_config_fund: 'false',
 };
 
+/** The environment in which a script finds pnpm and yarn. */
+export const withTools = { PATH: [join(toolsFolder, 'node_modules/.bin'), ...path].join(delimiter) };
+
 /**
  * Runs a program to its end, and throws its last output if it fails. Only pnpm and yarn find our tools on their PATH.
  * @param {string} cwd
@@ -43,8 +46,8 @@ const environment = {
  * @returns {Promise<string>} its standard output
  */
 export const runIn = async (cwd, [program, ...args], env = {}) => {
-  const withTools = ['pnpm', 'yarn'].includes(program) && { PATH: [join(toolsFolder, 'node_modules/.bin'), ...path].join(delimiter) };
-  const { ok, stdout, stderr } = await execute(program, args, { cwd, env: { ...environment, ...withTools, ...env }, timeout: 3_600_000 });
+  const toolPath = ['pnpm', 'yarn'].includes(program) && withTools;
+  const { ok, stdout, stderr } = await execute(program, args, { cwd, env: { ...environment, ...toolPath, ...env }, timeout: 3_600_000 });
   if (!ok) throw new Error(`\`${[program, ...args].join(' ')}\` failed:\n${stdout.slice(-3000)}${stderr.slice(-3000)}`);
   return stdout;
 };
@@ -95,6 +98,24 @@ const copyRepository = async (target) => {
 };
 
 /**
+ * @param {string} storage a new folder
+ * @returns {Promise<{ registry: string, stop: () => Promise<void> }>} its URL, and how to stop it
+ */
+export const startRegistry = async (storage) => {
+  const server = fork(join(import.meta.dirname, 'registry.mjs'), [toolsFolder, storage]);
+  const ended = once(server, 'exit');
+  const [port] = await Promise.race([once(server, 'message'), ended.then(() => [])]);
+  if (port === undefined) throw new Error('The registry did not start.');
+  return {
+    registry: `http://127.0.0.1:${port}/`,
+    stop: async () => {
+      server.kill();
+      await ended;
+    },
+  };
+};
+
+/**
  * @typedef {object} Sandbox
  * @property {string} folder holds everything
  * @property {string} repository the copy that is released
@@ -114,11 +135,7 @@ export const createSandbox = async ({ keep }) => {
   const repository = join(folder, 'gardener-inplace');
   await Promise.all([installTools(tools), copyRepository(repository)]);
 
-  const server = fork(join(import.meta.dirname, 'registry.mjs'), [toolsFolder, join(folder, 'registry')]);
-  const ended = once(server, 'exit');
-  const [port] = await Promise.race([once(server, 'message'), ended.then(() => [])]);
-  if (port === undefined) throw new Error('The registry did not start.');
-  const registry = `http://127.0.0.1:${port}/`;
+  const { registry, stop } = await startRegistry(join(folder, 'registry'));
   const npmrc = `${scope}:registry=${registry}\n`;
   return {
     folder,
@@ -127,9 +144,6 @@ export const createSandbox = async ({ keep }) => {
     npmrc,
     project: (name, files) =>
       writeFiles(join(folder, name), { 'package.json': { private: true, type: 'module' }, '.npmrc': npmrc, ...files }),
-    stop: async () => {
-      server.kill();
-      await ended;
-    },
+    stop,
   };
 };
