@@ -1,4 +1,4 @@
-import { nearMisses, requireOptions } from '@gardener-inplace/api';
+import { type Input, nearMisses, type Node, requireOptions } from '@gardener-inplace/api';
 import { admit, type ClusterNodes, type Component, forVersion } from '@gardener-inplace/declared-features';
 import { refuseNearMisses, requireFunction } from './options.js';
 import { allowed, type Handler, withWarnings } from './review.js';
@@ -11,6 +11,12 @@ export interface DeclaredFeaturesHandlerOptions {
   readonly isReady: () => boolean;
   /** Version and gates of the API server. */
   readonly server: Component;
+}
+
+/** {@link DeclaredFeaturesHandlerOptions} with nodes as a client provides them. */
+interface HandlerInput extends Omit<DeclaredFeaturesHandlerOptions, 'nodes'> {
+  /** Access to the cached nodes. */
+  readonly nodes: ClusterNodes<Input<Node>>;
 }
 
 /** Names the feature gates that are probably typos of gates that the handlers read. Gates that they don't read are ignored. */
@@ -28,7 +34,7 @@ export function featureGateWarnings(featureGates: unknown): readonly string[] {
  * @throws TypeError if an option is missing or misspelt.
  * @source KEP-5328
  */
-export function declaredFeaturesHandler(options: DeclaredFeaturesHandlerOptions): Handler {
+export function declaredFeaturesHandler(options: HandlerInput): Handler {
   refuseNearMisses(options, ['nodes', 'isReady', 'server']);
   requireOptions('declaredFeaturesHandler', options, ['nodes', 'server']);
   const { nodes, isReady, server } = options;
