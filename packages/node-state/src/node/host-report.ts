@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { type Input, marks, type Node } from '@gardener-inplace/api';
 import { isMoment, parseJson } from '@gardener-inplace/api/helpers';
 import { flag, integer, object, scalar, text } from '../objects/shape.js';
 
@@ -38,7 +38,7 @@ const shape = object(
 const longestText = 1000;
 
 /** What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or malformed. */
-export function hostReportOf({ metadata }: Node): HostReport | undefined {
+export function hostReportOf({ metadata }: Input<Node>): HostReport | undefined {
   const value = parseJson(metadata?.annotations?.[marks.hostReport]);
   if (!shape.fits(value)) return undefined;
   const { revision, state, at, detail, agentLevel, heard, onRequest } = value as HostReport;

@@ -1,6 +1,6 @@
 // An agent's report, its staging and the request for that each belong to one InPlacePool. On a node with several pools, the names of these
 // annotations end in the pool's.
-import { marks, type Node } from '@gardener-inplace/api';
+import { type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { annotationsOf, fnv32a } from '@gardener-inplace/api/helpers';
 
 const notes: readonly string[] = [marks.hostReport, marks.staging, marks.stagingRequest];
@@ -17,6 +17,9 @@ export const suffixedKeys = (node: Node): readonly string[] => Object.keys(annot
 
 const suffixOf = (pool: string): string => (pool.length > longestSuffix ? `${pool.slice(0, 39)}-${fnv32a(pool).toString(36)}` : pool);
 
+/** A client that makes Dates makes one here. Plans ask for every node's view, so other nodes are not searched. */
+const hasDates = ({ metadata }: Input<Node>): boolean => typeof metadata?.creationTimestamp === 'object';
+
 /**
  * A node as one of its InPlacePools sees it.
  *
@@ -24,7 +27,7 @@ const suffixOf = (pool: string): string => (pool.length > longestSuffix ? `${poo
  * @example hostReportOf(poolView(node, 'reboot').node)
  */
 export function poolView(
-  node: Node,
+  given: Input<Node>,
   pool: string,
   isShared?: boolean,
 ): {
@@ -35,6 +38,7 @@ export function poolView(
   /** The names of these annotations that the node has, for any pool. */
   readonly keys: readonly string[];
 } {
+  const node = hasDates(given) ? toPlain<Node>(given) : (given as Node);
   const [found, suffixed] = [annotationsOf(node), suffixedKeys(node)];
   const ownKey = (mark: string): string => `${mark}.${suffixOf(pool)}`;
   const keyOf = (isShared ?? suffixed.length > 0) ? ownKey : (mark: string): string => mark;
