@@ -1,6 +1,6 @@
-import type { Pod } from '@gardener-inplace/api';
+import type { Input, Pod } from '@gardener-inplace/api';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import { readObject } from '../objects/read.js';
+import { plainList, readObject } from '../objects/read.js';
 import { deviceFields, groupAnnotation, jobOf } from './jobs.js';
 import { schedulingFailure } from './placement.js';
 import { safeToEvict } from './risks.js';
@@ -66,7 +66,7 @@ function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotation
  *
  * @example const read = createPodReader(); informer.on('update', (pod) => pods.set(pod.metadata.uid, read(pod)));
  */
-export function createPodReader(options: PodReaderOptions = {}): (pod: Pod) => CheckedObject<Pod> {
+export function createPodReader(options: PodReaderOptions = {}): (pod: Input<Pod>) => CheckedObject<Pod> {
   const { keepsLocalVolumes, keepsPlacement = keepsLocalVolumes, needsFeatures } = options;
   const [shared, sharedNodeName] = [createInterner(), createInterner()];
   const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
@@ -76,14 +76,15 @@ export function createPodReader(options: PodReaderOptions = {}): (pod: Pod) => C
     const others = kept?.filter(({ name }) => !names.has(name)) ?? [];
     return shared([...others, ...local.map((volume) => kept?.find(({ name }) => name === volume.name) ?? volume)]);
   };
-  return (pod) => {
-    const checked = readObject('Pod', pod);
+  return (given) => {
+    const pod = needsFeatures === undefined ? undefined : plainList<Pod>('Pod', [given])[0];
+    const checked = readObject('Pod', given);
     const { metadata = {}, spec = {}, status: trimmed } = trimPod(checked);
     const whole = keepsPlacement ? checked.value : undefined;
     const failure = whole && schedulingFailure(whole);
     const status = failure ? { ...trimmed, conditions: [...(trimmed?.conditions ?? []), failure] } : trimmed;
     const affinity: object | undefined = Reflect.get(spec, 'affinity');
-    const isNeedy = needsFeatures?.(pod) === true;
+    const isNeedy = pod !== undefined && needsFeatures?.(pod) === true;
     const extraNodeAllocatableResources = isNeedy ? pod.status?.extraNodeAllocatableResources : undefined;
     const job = keepsLocalVolumes && checked.value && jobOf(checked.value) ? checked.value : undefined;
     const value = {

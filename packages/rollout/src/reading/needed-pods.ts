@@ -10,11 +10,11 @@ import { doNotDisturbMark, staysBecause } from '../drain/pods.js';
 import { lastUpdateTimes, refusalOf } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
-import { readableBudget } from '../objects/read.js';
+import { plainList, readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
 import { crashedWithin, symptomOf } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
-import { PodLists, type PodSource, selected } from './pod-lists.js';
+import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
 import { readBudgetsOf, readEvicted, readFailing, readReplicasOf, readUnevictable, readUnplaced, readWorkloads } from './related-pods.js';
 
@@ -40,12 +40,12 @@ export interface PodQuestion {
  *
  * @example const pods = await readNeededPods(objects, { about: 'reports', subject: 'worker-1', now: new Date() }, source);
  */
-export async function readNeededPods(objects: Objects, question: PodQuestion, source: PodSource): Promise<readonly Pod[]> {
+export async function readNeededPods(objects: Objects, question: PodQuestion, source: PodSourceInput): Promise<readonly Pod[]> {
   requireOptions('readNeededPods', objects, ['deployments', 'machineSets', 'machines', 'nodes', 'budgets']);
   requireOptions('readNeededPods', question, ['about', 'now']);
   const { about, subject } = question;
   const now = requireTimestamp(question.now, 'readNeededPods: now');
-  if (about === 'drains') return source.list({});
+  if (about === 'drains') return plainList<Pod>('Pod', await source.list({}));
   const nodes = objects.nodes.map((node) => poolNodeOf(readableNode(node)));
   const budgets = (objects.budgets ?? []).map(readableBudget);
   const lists = new PodLists(source, nodes.length);

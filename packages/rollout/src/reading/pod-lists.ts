@@ -1,6 +1,6 @@
-import type { LabelSelector, Pod, ResourceType } from '@gardener-inplace/api';
+import type { Input, LabelSelector, Pod, ResourceType } from '@gardener-inplace/api';
 import { podName } from '../objects/helpers.js';
-import { readablePod } from '../objects/read.js';
+import { plainList, readablePod } from '../objects/read.js';
 
 /** One list of pods, in the terms of the Kubernetes API. An empty one asks for all pods of the cluster. */
 export interface PodQuery {
@@ -26,6 +26,12 @@ export interface PodSource {
   readonly volumes: () => Promise<readonly object[]>;
 }
 
+/** A {@link PodSource} that returns pods as its client provides them. */
+export interface PodSourceInput extends Omit<PodSource, 'list'> {
+  /** Lists pods. */
+  readonly list: (query: PodQuery) => Promise<readonly Input<Pod>[]>;
+}
+
 /** An API server compresses only answers above 128 KiB, so a pod costs about ten times as much in a short list as in a long one. */
 const costInShortList = 10;
 /** Pods of the usual 8 kB fill such an answer. */
@@ -45,7 +51,7 @@ export class PodLists {
   private podsInShortLists = 0;
 
   constructor(
-    readonly source: PodSource,
+    readonly source: PodSourceInput,
     private readonly nodeCount: number,
   ) {}
 
@@ -63,7 +69,7 @@ export class PodLists {
   }
 
   async readAll(): Promise<void> {
-    this.all ??= await this.source.list({});
+    this.all ??= plainList<Pod>('Pod', await this.source.list({}));
   }
 
   async readNodes(names: readonly string[]): Promise<void> {
