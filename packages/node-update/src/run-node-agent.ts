@@ -4,6 +4,7 @@ import { type Agent, reconcile, type Reconciliation } from './agent/reconcile.js
 import { createCredentialManager } from './credentials/manager.js';
 import { withIdleReads } from './idle-reads.js';
 import { linkedSignal } from './linked-signal.js';
+import { type ClientApi, withPlainObjects } from './plain-api.js';
 import type { Ports } from './ports.js';
 import { messageOf, missingSecret } from './problems/problem.js';
 import { defaultSettings, defaultTimeouts, type Settings, type Timeouts } from './settings.js';
@@ -20,6 +21,12 @@ export interface NodeAgentOptions extends Partial<Omit<Settings, 'nodeName' | 't
   readonly signal: AbortSignal;
 }
 
+/** {@link NodeAgentOptions} with an API that returns objects as its client provides them. */
+interface NodeAgentInput extends Omit<NodeAgentOptions, 'ports'> {
+  /** Access to the machine and the cluster; `createMemoryNode` provides a simulated set. */
+  readonly ports: Omit<Ports, 'api'> & { readonly api: ClientApi };
+}
+
 /** Why the agent ended: it was told to, or its process must begin again (own unit or credentials changed). */
 export type NodeAgentEnd = 'stopped' | 'restart';
 
@@ -33,11 +40,11 @@ export type NodeAgentEnd = 'stopped' | 'restart';
  * @source GEP-0031 "Gardener Node Agent"
  * @example await runNodeAgent({ ports, nodeName: 'node-1', signal: controller.signal });
  */
-export async function runNodeAgent({ ports, timeouts, signal, ...settings }: NodeAgentOptions): Promise<NodeAgentEnd> {
+export async function runNodeAgent({ ports, timeouts, signal, ...settings }: NodeAgentInput): Promise<NodeAgentEnd> {
   const own = linkedSignal(signal);
-  const reads = withIdleReads(ports.api);
+  const reads = withIdleReads(withPlainObjects(ports.api));
   const agent: Agent = {
-    ports: reads.api === ports.api ? ports : { ...ports, api: reads.api },
+    ports: { ...ports, api: reads.api },
     memory: {},
     signal: own.signal,
     settings: { ...defaultSettings, ...settings, timeouts: { ...defaultTimeouts, ...timeouts } },

@@ -1,5 +1,6 @@
 import type { Logger } from '@gardener-inplace/kube-runtime';
-import type { FileSystem, NodeApi, TokenSync } from '../ports.js';
+import type { ClientApi } from '../plain-api.js';
+import type { FileSystem, TokenSync } from '../ports.js';
 import { isForbidden, messageOf, missingSecret } from '../problems/problem.js';
 
 /** A token to copy from a key of a Secret to a file on the node. */
@@ -18,7 +19,7 @@ const tokenMode = 0o640;
  */
 export const createTokenSync = (
   tokens: readonly TokenFile[],
-  api: NodeApi,
+  api: ClientApi,
   files: FileSystem,
   logger?: Pick<Logger, 'error'>,
 ): TokenSync => {
@@ -34,7 +35,7 @@ export const createTokenSync = (
 };
 
 /** Writes every token that changed, and resolves to the failures. */
-export async function writeTokens(tokens: readonly TokenFile[], api: NodeApi, files: FileSystem) {
+export async function writeTokens(tokens: readonly TokenFile[], api: ClientApi, files: FileSystem) {
   const write = async ({ secretName, dataKey = 'token', path }: TokenFile): Promise<void> => {
     const token = (await api.getSecret(secretName))?.data?.[dataKey];
     if (!token) throw missingSecret(secretName, `Secret ${secretName} has no ${dataKey} for ${path}`);

@@ -1,4 +1,4 @@
-import { marks, type Node } from '@gardener-inplace/api';
+import { type InputOptions, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { mayStart, readiness, type Readiness } from '@gardener-inplace/node-state/agent';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import { needsEmptyNode, noFlags } from '@gardener-inplace/worker-pool';
@@ -37,7 +37,8 @@ export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'n
  *
  * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
  */
-export function decideNext({ journal, checksum, node, isInPlace, isOtherOs = false, plan }: Facts): Next {
+export function decideNext({ journal, checksum, node: given, isInPlace, isOtherOs = false, plan }: InputOptions<Facts, 'node'>): Next {
+  const node = toPlain<Node | undefined>(given);
   const { run } = journal;
   const order = node === undefined ? undefined : readiness(node);
   const isReady = node !== undefined && order !== undefined && mayStart(node, { despiteResult: true });

@@ -1,28 +1,28 @@
-import type { Node, Pod, Secret } from '@gardener-inplace/api';
+import { type Input, type Node, type Pod, type Secret, toPlain } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import type { NodeApi } from '../ports.js';
 
 interface Cluster {
-  readonly node?: Node | undefined;
-  readonly pods?: readonly Pod[];
+  readonly node?: Input<Node> | undefined;
+  readonly pods?: readonly Input<Pod>[] | undefined;
   readonly secrets?: readonly Secret[];
 }
 
 /** The part of an API server that an agent sees, in memory. A patch with a stale resourceVersion is refused. */
 export function createMemoryApi(initial: Cluster, effect: (effect: string) => void) {
-  const pods = new Map((initial.pods ?? []).map((pod) => [pod.metadata?.name ?? '', pod]));
+  const pods = new Map((initial.pods ?? []).map((pod) => [pod.metadata?.name ?? '', toPlain<Pod>(pod)]));
   const secrets = new Map((initial.secrets ?? []).map((secret) => [secret.metadata?.name ?? '', secret]));
   const listeners = new Set<() => void>();
   let version = 1;
-  let node = initial.node === undefined ? undefined : versioned(initial.node, version);
+  let node = initial.node === undefined ? undefined : versioned(toPlain<Node>(initial.node), version);
 
   const changed = (): void => {
     for (const listener of listeners) listener();
   };
-  const setNode = (change: (node: Node | undefined) => Node | undefined): void => {
+  const setNode = (change: (node: Node | undefined) => Input<Node> | undefined): void => {
     version += 1;
     const next = change(node);
-    node = next === undefined ? undefined : versioned(next, version);
+    node = next === undefined ? undefined : versioned(toPlain<Node>(next), version);
     changed();
   };
   const listen = (listener: () => void, signal: AbortSignal): void => {

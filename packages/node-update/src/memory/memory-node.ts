@@ -1,4 +1,4 @@
-import type { Node, Pod, Secret } from '@gardener-inplace/api';
+import type { Input, InputOptions, Node, Pod, Secret } from '@gardener-inplace/api';
 import type { CommandRequest, CommandResult, CommandTrace, Ports, UnitProcess } from '../ports.js';
 import { kubeletUnit } from '../paths.js';
 import { createMemoryApi } from './memory-api.js';
@@ -65,12 +65,18 @@ export interface MemoryNode {
   readonly now: () => number;
 }
 
+/** A {@link MemoryNode} that also takes a Node as a client provides it. */
+type NewMemoryNode = MemoryNode & {
+  /** Changes the Node, as an orchestrator or a user would. */
+  readonly setNode: (change: (node: Node | undefined) => Input<Node> | undefined) => void;
+};
+
 /**
  * Creates a machine and an API server in memory, to run the agent without touching anything. Waits take no real time.
  *
  * @example const { ports } = createMemoryNode({ node, secrets: [nodeAgentSecretOf(config)] });
  */
-export function createMemoryNode(options: MemoryNodeOptions = {}): MemoryNode {
+export function createMemoryNode(options: InputOptions<MemoryNodeOptions, 'node' | 'pods'> = {}): NewMemoryNode {
   const effect = options.beforeEffect ?? (() => undefined);
   const { files, port, put } = createMemoryFiles(options.files ?? {}, effect);
   const api = createMemoryApi(options, effect);
@@ -141,7 +147,7 @@ export function createMemoryNode(options: MemoryNodeOptions = {}): MemoryNode {
     images: { extract: ({ image, filePathInImage, destination, mode }) => port.write(destination, `${image}:${filePathInImage}`, mode) },
     logger: { info: note, error: note },
   };
-  const memory: MemoryNode = {
+  const memory: NewMemoryNode = {
     ports,
     files,
     jobs,

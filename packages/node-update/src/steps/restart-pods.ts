@@ -1,4 +1,4 @@
-import type { Pod } from '@gardener-inplace/api';
+import type { Input, Pod } from '@gardener-inplace/api';
 import { controllerOf } from '@gardener-inplace/api/helpers';
 import { isWithdrawn } from '../decide/withdrawn.js';
 import type { PodReference } from '../ports.js';
@@ -11,7 +11,7 @@ const mirrorAnnotation = 'kubernetes.io/config.mirror';
  *
  * @source gardener-node-agent, `deleteRemainingPods`
  */
-export const podsToRestart = (pods: readonly Pod[]): readonly PodReference[] =>
+export const podsToRestart = (pods: readonly Input<Pod>[]): readonly PodReference[] =>
   pods
     .filter(({ metadata }) => metadata?.annotations?.[mirrorAnnotation] === undefined && metadata?.deletionTimestamp === undefined)
     .map(({ metadata }) => ({ namespace: metadata?.namespace ?? 'default', name: metadata?.name ?? '', uid: metadata?.uid ?? '' }));
