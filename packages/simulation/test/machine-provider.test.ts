@@ -34,6 +34,16 @@ const nodeOf = (name: string): string | undefined =>
   world.list<Machine>(resources.machines).find(({ metadata }) => metadata?.name === name)?.metadata?.labels?.['node'];
 
 describe('a machine provider that starts from nothing', () => {
+  it('boots a server with strings as times, although its node has Dates', async () => {
+    const times: unknown[] = [];
+    const node = { metadata: { name: 'n1', labels: pool, creationTimestamp: new Date(0) } };
+    const inventory = [{ ...server('n1'), node, boot: async ({ metadata }: Node) => void times.push(metadata?.creationTimestamp) }];
+    await world.client.create(resources.machines, machine('a'));
+    provider = startMachineProvider({ control: world.client, target: world.client, namespace, inventory, log: silentLogger }, world.signal);
+    await world.until(() => nodeOf('a') !== undefined);
+    expect(times).toEqual(['1970-01-01T00:00:00Z']);
+  });
+
   it('does not hand out a server that a labelled Machine holds, even before its Node is there', async () => {
     await world.client.create(resources.machines, machine('a', 'n1'));
     await world.client.create(resources.machines, machine('b'));

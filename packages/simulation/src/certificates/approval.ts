@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Input, Node } from '@gardener-inplace/api';
 import type { CertificateFacts } from './certificate-facts.js';
 
 /** A stored signing request, with the requester that the API server authenticated. */
@@ -10,6 +10,12 @@ export interface ApprovalQuestion {
   readonly facts: CertificateFacts;
   /** The Node that the common name names. */
   readonly node: (name: string) => Node | undefined;
+}
+
+/** An {@link ApprovalQuestion} with a Node as a client provides it. */
+interface QuestionInput extends Omit<ApprovalQuestion, 'node'> {
+  /** The Node that the common name names. */
+  readonly node: (name: string) => Input<Node> | undefined;
 }
 
 /** The decision on a signing request. */
@@ -30,7 +36,7 @@ const agentPrefix = 'gardener.cloud:node-agent:machine:';
  * certificates) would. Returns undefined for other requests, which need manual approval.
  * @source Kubernetes, built-in signers and `csrapproving`; Gardener, `csrapprover` of the resource manager
  */
-export function judge(question: ApprovalQuestion): Approval | undefined {
+export function judge(question: QuestionInput): Approval | undefined {
   switch (question.signerName) {
     case signers.kubeletClient:
       return judgeKubeletClient(question);
@@ -64,16 +70,16 @@ const isOnly = (values: readonly string[], wanted: string): boolean => values.le
 const hasNames = ({ dnsNames, ipAddresses, otherNames }: CertificateFacts): boolean =>
   dnsNames.length + ipAddresses.length + otherNames.length > 0;
 
-const isBootstrapper = ({ groups }: ApprovalQuestion): boolean => groups.includes('system:bootstrappers');
+const isBootstrapper = ({ groups }: QuestionInput): boolean => groups.includes('system:bootstrappers');
 
-function judgeKubeletClient(question: ApprovalQuestion): Approval | undefined {
+function judgeKubeletClient(question: QuestionInput): Approval | undefined {
   const { facts, usages, username } = question;
   if (!isNodeSubject(facts) || hasNames(facts) || !areUsages(usages, 'client auth')) return undefined;
   if (username === facts.commonName) return approved('Auto approving self kubelet client certificate');
   return isBootstrapper(question) ? approved('Auto approving kubelet client certificate') : undefined;
 }
 
-function judgeKubeletServing({ facts, usages, username, node }: ApprovalQuestion): Approval {
+function judgeKubeletServing({ facts, usages, username, node }: QuestionInput): Approval {
   if (!username.startsWith(nodePrefix)) return denied(`username ${username} is not that of a node`);
   if (!areUsages(usages, 'server auth')) return denied('usages are not those of a serving certificate');
   if (!isNodeSubject(facts)) return denied('subject is not that of a node');
@@ -90,7 +96,7 @@ function judgeKubeletServing({ facts, usages, username, node }: ApprovalQuestion
   return approved('Auto approving kubelet server certificate');
 }
 
-function judgeNodeAgent(question: ApprovalQuestion): Approval | undefined {
+function judgeNodeAgent(question: QuestionInput): Approval | undefined {
   const { facts, usages, username } = question;
   if (!facts.commonName.startsWith(agentPrefix)) return undefined;
   if (!isOnly(facts.organizations, 'gardener.cloud:node-agents')) return denied('organization is not that of node agents');

@@ -1,4 +1,4 @@
-import { type Node, type Pod, resources, type Taint } from '@gardener-inplace/api';
+import { type Input, type Node, type Pod, resources, type Taint, toPlain } from '@gardener-inplace/api';
 import { createInformer, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { type Actor, asInformers, startActor, type SimulationOptions, unlessGone, unlessThere, waking } from '../actor/actor.js';
 import type { Host, HostFacts } from './host.js';
@@ -36,6 +36,12 @@ export interface Kubelets {
   readonly stopped: Promise<void>;
 }
 
+/** {@link Kubelets} that also take a Node as a client provides it. */
+type StartedKubelets = Kubelets & {
+  /** Registers a node (as a machine's first boot does) and keeps its status and pods going from then on. */
+  join(node: Input<Node>, host: Host): void;
+};
+
 interface Seat {
   readonly manifest: Node;
   readonly host: Host;
@@ -52,7 +58,7 @@ interface Seat {
  * Starts the simulated kubelets. Add nodes with `join`. A Node that is deleted registers again once its host is up.
  * @example startKubelets({ client, log }, signal).join(node, memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' }));
  */
-export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Kubelets {
+export function startKubelets(options: KubeletsOptions, signal: AbortSignal): StartedKubelets {
   demandGiven('startKubelets', options, { client: isClient, log: isLog }, signal);
   const { client, log, clock = systemClock, podStartMilliseconds = 100, podStopMilliseconds = 100, concurrency = 8 } = options;
   const { tellsDown = true, leases = usualLeaseTimes } = options;
@@ -121,7 +127,8 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): Ku
   nodes.onChange(waking((node: Node) => isOurs(node.metadata?.name), actor.wake));
   pods.onChange(waking((pod: Pod) => isOurs(pod.spec?.nodeName), actor.wake));
   return {
-    join: (manifest, host) => {
+    join: (node, host) => {
+      const manifest = toPlain<Node>(node);
       const name = manifest.metadata?.name ?? '';
       seats.get(name)?.unhook?.();
       const unhook = host.onChange?.(() => actor.wake(name));

@@ -1,4 +1,4 @@
-import { type Machine, type MachineClass, marks, type Node, resources } from '@gardener-inplace/api';
+import { type InputOptions, type Machine, type MachineClass, marks, type Node, resources, toPlain } from '@gardener-inplace/api';
 import { isReady } from '@gardener-inplace/api/helpers';
 import { createInformer, type KubeClient, keyOf, type ReconcileResult, systemClock } from '@gardener-inplace/kube-runtime';
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
@@ -29,12 +29,21 @@ export interface MachineProviderOptions extends Omit<SimulationOptions, 'client'
   readonly inventory: readonly Server[];
 }
 
+/** A {@link Server} with a Node as a client provides it. */
+type ServerInput = InputOptions<Server, 'node'>;
+
+/** {@link MachineProviderOptions} with such servers. */
+interface MachineProviderInput extends Omit<MachineProviderOptions, 'inventory'> {
+  /** The available servers. See {@link MachineProviderOptions.inventory}. */
+  readonly inventory: readonly ServerInput[];
+}
+
 /**
  * Stands in for the provider's half of machine-controller-manager: gives every Machine a server of its pool and zone, reports it running
  * once its node is ready, and takes the server back when the Machine goes. Machines that are being updated in place are left alone.
  */
 export function startMachineProvider(
-  options: MachineProviderOptions,
+  options: MachineProviderInput,
   signal: AbortSignal,
 ): {
   /** Resolves when the signal has aborted and all work has ended. */
@@ -50,9 +59,9 @@ export function startMachineProvider(
   const machines = createInformer<Machine>(control, resources.machines, { namespace });
   const nodes = createInformer<Node>(target, resources.nodes, { indexers: { machine: (node) => [keyOnNode(node) ?? ''] } });
   const servers = new Map(inventory.map((server) => [server.node.metadata?.name, server]));
-  const serverNamed = (name: string | undefined): Server | undefined => servers.get(name);
+  const serverNamed = (name: string | undefined): ServerInput | undefined => servers.get(name);
   /** Server of each Machine, by its key. Filled from what Machines and Nodes say, so a fresh process hands out none a second time. */
-  const taken = new Map<string, Server>();
+  const taken = new Map<string, ServerInput>();
   const remember = (machine: Machine): void => {
     const server = serverNamed(machine.metadata?.labels?.[marks.machineNode]);
     if (server !== undefined) taken.set(keyOf(machine), server);
@@ -62,7 +71,8 @@ export function startMachineProvider(
     return machineName === undefined ? undefined : `${namespace}/${machineName}`;
   };
   /** The server whose Node stands for a machine already, from before this process. */
-  const serverOf = (key: string): Server | undefined => taken.get(key) ?? serverNamed(nodes.byIndex('machine', key)[0]?.metadata?.name);
+  const serverOf = (key: string): ServerInput | undefined =>
+    taken.get(key) ?? serverNamed(nodes.byIndex('machine', key)[0]?.metadata?.name);
 
   const reconcile = async (key: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const machine = machines.get(key);
@@ -91,12 +101,13 @@ export function startMachineProvider(
     if (machineClass === undefined)
       return wait(key, `MachineClass ${namespace}/${className} not found; create it, or correct spec.class.name in the machine template`);
     const inUse = new Set(taken.values());
-    const isFree = (candidate: Server): boolean => !inUse.has(candidate) && nodes.get(candidate.node.metadata?.name ?? '') === undefined;
+    const isFree = (candidate: ServerInput): boolean =>
+      !inUse.has(candidate) && nodes.get(candidate.node.metadata?.name ?? '') === undefined;
     const server =
       serverOf(key) ?? inventory.find((candidate) => isMeantFor(candidate, machine, zoneOf(machineClass)) && isFree(candidate));
     if (server === undefined) return wait(key, noServerFor(machine, zoneOf(machineClass)));
     taken.set(key, server);
-    await server.boot(withMachine(server.node, machine));
+    await server.boot(withMachine(toPlain<Node>(server.node), machine));
     const name = server.node.metadata?.name ?? '';
     const body = { metadata: { labels: { [marks.machineNode]: name } } };
     await unlessGone(
@@ -155,7 +166,7 @@ function noServerFor({ metadata }: Machine, zone: string): string {
   return `No free server for machine; add one to the inventory whose node is labelled ${labels}`;
 }
 
-function isMeantFor({ node }: Server, machine: Machine, zone: string): boolean {
+function isMeantFor({ node }: ServerInput, machine: Machine, zone: string): boolean {
   const labels = node.metadata?.labels ?? {};
   return labels[marks.pool] === machine.metadata?.labels?.[marks.pool] && (zone === '' || labels[marks.zone] === zone);
 }
