@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { ObjectMeta, ResourceType } from '@gardener-inplace/api';
+import { type Input, type ObjectMeta, type ResourceType, toPlain } from '@gardener-inplace/api';
 import type { JsonObject } from '../json/json-object.js';
 import { referenceOf, type KubeObject, type Metadata, type Reference } from '../kube-object.js';
 import { apiVersionOf, storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
@@ -20,7 +20,7 @@ export interface Store {
    * Creates or replaces; uid, creationTimestamp, apiVersion and kind are filled in where absent. Watches see it.
    * An object that is put again with the same uid keeps its creationTimestamp, unless it states one.
    */
-  put<T extends SeedObject>(resource: ResourceType, object: T): KubeObject;
+  put<T extends Input<SeedObject>>(resource: ResourceType, object: T): KubeObject;
   /** Removes at once, finalizers or not. */
   remove(resource: ResourceType, reference: Reference): KubeObject | undefined;
   /** Forgets the history: a watch or a page from an older resourceVersion is then answered 410. */
@@ -108,7 +108,7 @@ export function createStore(served: ServedResources, options: { readonly compact
         .map(({ object }) => object),
     put: (resource, object) => {
       const definition = served.definitionOf(resource);
-      const seed = Object.fromEntries(Object.entries(object));
+      const seed = Object.fromEntries(Object.entries(toPlain<object>(object)));
       return write(definition, seeded(definition, seed, collectionOf(definition), options.now())).object;
     },
     remove: (resource, reference) => erase(served.definitionOf(resource), reference)?.object,
