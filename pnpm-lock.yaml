@@ -666,6 +666,12 @@ importers:
       '@gardener-inplace/admission-handlers':
         specifier: workspace:^
         version: link:../../packages/admission-handlers
+      '@gardener-inplace/kube-runtime':
+        specifier: workspace:^
+        version: link:../../packages/kube-runtime
+      '@gardener-inplace/simulation':
+        specifier: workspace:^
+        version: link:../../packages/simulation
       '@gardener-inplace/state-machine':
         specifier: workspace:^
         version: link:../../packages/state-machine

@@ -7,7 +7,7 @@ import { jest } from './stages/jest.mjs';
 
 if (process.argv.length > 2) {
   console.log(
-    `Usage: npm run check -- node-matrix\n\nTries client-node 1 and 2, and runs all tests of jest on Node ${otherNodes.join(', ')}.`,
+    `Usage: npm run check -- node-matrix\n\nTries client-node 1 and 2, and runs all tests of jest on Node ${otherNodes.join(', ')}.\nRun \`npm run control-plane\` first.`,
   );
   process.exit(process.argv[2] === '--help' ? 0 : 1);
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 import { noRegistry } from './pack.mjs';
+import { tryRealServer } from './real-server.mjs';
 
 const library = '@kubernetes/client-node';
 
@@ -41,11 +42,13 @@ const withGuide = `import { writeFileSync } from 'node:fs';
 const withPlanners = `import { conduct, createMachine, inNewCluster } from './own-controller.js';
   console.log(...(await inNewCluster(conduct)), ...(await inNewCluster(createMachine)));`;
 
-function writeControllers(project) {
+const programs = ['own-controller.ts', 'every-signature.ts', 'lists-and-informers.ts'];
+
+function writePrograms(project) {
   const guide = readFileSync(inRoot('docs/libraries/node-state.md'), 'utf8');
   writeFileSync(join(project, 'update-node.ts'), /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1]);
   copyFileSync(inRoot('tools/docs/setup/update-node.mjs'), join(project, 'update-node.mjs'));
-  copyFileSync(inRoot('tests/conformance/test/clients/own-controller.ts'), join(project, 'own-controller.ts'));
+  for (const file of programs) copyFileSync(inRoot('tests/conformance/test/clients', file), join(project, file));
 }
 
 /**
@@ -56,11 +59,12 @@ function writeControllers(project) {
  */
 export async function tryClientNode(packed, node, major) {
   const project = mkdtempSync(join(tmpdir(), 'gardener-inplace-client-node-'));
-  async function run(program, ...args) {
-    const { ok, stdout, stderr } = await execute(program, args, { cwd: project, timeout: 10 * 60_000 });
+  async function runWith(env, program, args) {
+    const { ok, stdout, stderr } = await execute(program, args, { cwd: project, env: { ...process.env, ...env }, timeout: 10 * 60_000 });
     assert.ok(ok, `${stdout}${stderr}`);
     return stdout;
   }
+  const run = (program, ...args) => runWith({}, program, args);
   const runModule = (code) => run(node, '--input-type=module', '--eval', code);
   try {
     writeFileSync(join(project, 'package.json'), JSON.stringify({ type: 'module', dependencies: { [library]: major } }));
@@ -69,10 +73,11 @@ export async function tryClientNode(packed, node, major) {
     assert.deepEqual(copies, [major ?? '1']);
     assert.equal(await runModule(withAuthProvider), 'Bearer stored\n');
     if (major === undefined) return;
-    writeControllers(project);
-    await run('npx', 'tsc', '--strict', '--skipLibCheck', '--module', 'nodenext', 'update-node.ts', 'own-controller.ts');
+    writePrograms(project);
+    await run('npx', 'tsc', '--strict', '--skipLibCheck', '--module', 'nodenext', 'update-node.ts', ...programs);
     await runModule(withGuide);
     assert.equal(await runModule(withPlanners), 'gpu-1 metal string\n');
+    await tryRealServer(project, major, (args, env) => runWith(env, node, args));
   } finally {
     rmSync(project, { recursive: true });
   }

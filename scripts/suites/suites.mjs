@@ -119,9 +119,10 @@ export const suites = [
   },
   {
     name: 'newer-node',
-    after: "code that uses Node's built-ins, dependencies",
+    after: "code that uses Node's built-ins, dependencies, how a client's objects are read",
     command: 'npm run check -- node-matrix',
     needs: 'upstream',
+    builds: [controlPlane],
   },
   {
     name: 'bench',
