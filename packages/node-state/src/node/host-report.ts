@@ -1,5 +1,5 @@
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { isMoment, parseJson } from '@gardener-inplace/api/helpers';
+import { isMoment, parseJson, warnOfKind } from '@gardener-inplace/api/helpers';
 import { flag, integer, object, scalar, text } from '../objects/shape.js';
 
 const states = ['up-to-date', 'outdated', 'error'] as const;
@@ -38,8 +38,9 @@ const shape = object(
 const longestText = 1000;
 
 /** What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or malformed. */
-export function hostReportOf({ metadata }: Input<Node>): HostReport | undefined {
-  const value = parseJson(metadata?.annotations?.[marks.hostReport]);
+export function hostReportOf(node: Input<Node>): HostReport | undefined {
+  warnOfKind(node, 'Node');
+  const value = parseJson(node.metadata?.annotations?.[marks.hostReport]);
   if (!shape.fits(value)) return undefined;
   const { revision, state, at, detail, agentLevel, heard, onRequest } = value as HostReport;
   return {

@@ -1,5 +1,5 @@
 import { type InPlacePool, type Input, type Node, orderVersions } from '@gardener-inplace/api';
-import { fnv32a, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
+import { fnv32a, nameOf, selectsNode, warnOfKind } from '@gardener-inplace/api/helpers';
 import { readMarks } from '../node/marks.js';
 import { isRequestTarget, requestOn } from './requests.js';
 
@@ -30,7 +30,9 @@ export interface Assignment {
  * @param pools every InPlacePool of the cluster, checked against the schema
  * @example const { pool, revision } = assignmentOf(node, pools);
  */
-export function assignmentOf({ metadata }: Input<Node>, pools: readonly InPlacePool[]): Assignment {
+export function assignmentOf(given: Input<Node>, pools: readonly InPlacePool[]): Assignment {
+  warnOfKind(given, 'Node');
+  const { metadata } = given;
   const node: Node = { metadata: { labels: metadata?.labels ?? {}, annotations: metadata?.annotations ?? {} } };
   const found = pools.filter((pool) => selectsNode(pool, node));
   const pool = found.length === 1 ? found[0] : undefined;
