@@ -42,6 +42,9 @@ export function declaredFeaturesHandler(options: HandlerInput): Handler {
   refuseNearMisses(server, ['version', 'release', 'registry', 'featureGates']);
   const warnings = featureGateWarnings(server.featureGates);
   return ({ operation, resource, subResource, object, oldObject }) => {
+    const isOtherResource = typeof resource.resource === 'string' && !['pods', 'resourceslices'].includes(resource.resource);
+    if (isOtherResource)
+      return withWarnings(allowed, ['this webhook checks only pods and ResourceSlices: correct its rules or its path', ...warnings]);
     const verdict = admit(
       { operation, resource: resource.resource, subresource: subResource ?? '', object, oldObject },
       { nodes, isReady: isReady() },

@@ -1,6 +1,7 @@
 import { isMechanismOn } from './registry/gates.js';
 import type { Registry } from './registry/registry.js';
 import { forVersion, releaseOf, type Release } from './registry/releases.js';
+import { warnOfMisspeltGate } from './slips.js';
 
 /** The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of that release. */
 export interface Component {
@@ -23,9 +24,7 @@ export interface Settled {
 }
 
 /** @internal */
-export const settle = ({ version, release = releaseOf(version), registry = forVersion(release), featureGates }: Component): Settled => ({
-  version,
-  release,
-  registry,
-  isOn: isMechanismOn(release, featureGates),
-});
+export function settle({ version, release = releaseOf(version), registry = forVersion(release), featureGates }: Component): Settled {
+  warnOfMisspeltGate(featureGates);
+  return { version, release, registry, isOn: isMechanismOn(release, featureGates) };
+}

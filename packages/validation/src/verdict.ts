@@ -2,7 +2,7 @@ import { nearMisses, requireOptions, requireTime, toPlain, type CloudProfile, ty
 import { type ShootRule, untyped } from './custom-rule.js';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
 import { admissionOf, isTouched } from './model/admission.js';
-import { isMembers, settingsOf, type Settings, type ValidationOptions } from './model/input.js';
+import { isMembers, settingsOf, textOf, type Settings, type ValidationOptions } from './model/input.js';
 import { stateOf, updateOf, type ShootUpdate } from './model/shoot-update.js';
 import { readShoot, type ShootView } from './model/shoot.js';
 import { runBlocks, runRules, type FieldError, type Rule, type Runnable } from './rule.js';
@@ -53,7 +53,7 @@ export interface ShootJudgement {
   readonly old: Shoot | undefined;
   /** Fields that the server fills in from the CloudProfile. They were not checked, because no profile was given. */
   readonly unresolved: readonly string[];
-  /** What may make the verdict wrong: a profile that is missing or has another name, an unknown key, a mistyped option. Otherwise absent. */
+  /** What may make the verdict wrong: a missing profile, an object of another name, an unknown key, a mistyped option. Otherwise absent. */
   readonly warnings?: readonly string[];
 }
 
@@ -119,6 +119,7 @@ export function judgeShoot(request: ShootRequest, options: JudgeShootOptions<Sho
     ...unknownKeys(request, ['shoot', 'old', 'cloudProfile'], 'key'),
     ...unknownKeys(options, optionNames, 'option'),
     ...optionWarnings(options),
+    ...oldWarnings(given),
     ...(profile.errors.length === 0 ? profileWarnings(checks.shoot, given.cloudProfile) : []),
   ];
   return { allowed: errors.length === 0, errors, refusedBy, shoot, old, unresolved, ...(warnings.length > 0 && { warnings }) };
@@ -140,6 +141,14 @@ const unknownKeys = (object: object, known: readonly string[], noun: string): re
   Object.entries(object)
     .filter(([key, value]) => value !== undefined && !known.includes(key))
     .map(([key]) => `the ${noun} "${key}" is unknown, and has no effect`);
+
+function oldWarnings({ old, shoot }: Objects): readonly string[] {
+  if (old === undefined) return [];
+  if (!old.spec) return ['"old" has no spec, so it counts as a Shoot without workers'];
+  const before = textOf(old.metadata?.name);
+  const after = textOf(shoot?.metadata?.name);
+  return before && after && before !== after ? [`"old" is another Shoot: ${before}, not ${after}`] : [];
+}
 
 function profileWarnings(shoot: ShootView, cloudProfile: CloudProfile | undefined): readonly string[] {
   if (cloudProfile === undefined) return ['no CloudProfile was given: versions, images and machine types were not looked up'];

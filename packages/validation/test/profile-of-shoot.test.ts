@@ -59,6 +59,13 @@ it('a profile of another name gets a warning', () => {
   expect(pathTo('1.33.3', other)).toMatchObject({ possible: true, warnings });
 });
 
+it.each([
+  [{ ...old, metadata: { name: 'other' } }, '"old" is another Shoot: other, not crazy-botany'],
+  [{ contents: old }, '"old" has no spec, so it counts as a Shoot without workers'],
+])('a doubtful old Shoot gets a warning: %#', (doubtful, warning) => {
+  expect(judgeShoot({ old: doubtful, shoot: old, cloudProfile: merged }, { now }).warnings).toEqual([warning]);
+});
+
 it("a profile's spec in place of the profile gets a warning", () => {
   expect(judge('1.33.99', merged.spec).warnings).toEqual([expect.stringContaining('the CloudProfile has no spec')]);
 });

@@ -82,7 +82,7 @@
       meaning: "`transitionNode` got an event that the node's [phase](state-machine.md) does not allow."
       fix: Send one of the events in `allowed`.
     MARKS_IN_THE_WAY:
-      meaning: A missing cordon, or other labels or annotations, would keep the node from reaching the next phase.
+      meaning: A missing cordon, or other labels or annotations, would keep the node from reaching the next phase. Or its success is for another target.
       fix: Follow the error's `help`.
     LEASE_UNREADABLE:
       meaning: The description of a pool under `runNodeRollout`, which is stored on its Lease, is damaged.
@@ -102,6 +102,8 @@
       meaning: No target version was passed.
     PREDICATE_FAILED:
       meaning: The function that decides whether a pod needs a feature has thrown an error.
+    WRONG_KIND:
+      meaning: A promise, text, a list or another kind was passed in place of a pod or a node.
     NODE_MISSING:
       meaning: Features are required, but no node was passed.
     PodFeatureUnsupported:

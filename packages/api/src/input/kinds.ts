@@ -7,6 +7,9 @@ interface Unchecked {
   readonly kind?: unknown;
   readonly then?: unknown;
   readonly items?: unknown;
+  readonly ok?: unknown;
+  readonly containers?: unknown;
+  readonly template?: unknown;
   readonly spec?: { readonly template?: unknown; readonly jobTemplate?: unknown } | null;
 }
 
@@ -24,7 +27,10 @@ function mistakeIn(value: unknown, kind: string): string | undefined {
   if (typeof object.then === 'function') return 'a promise: await it first';
   if (Symbol.iterator in object || Array.isArray(object.items))
     return kind === 'array' ? 'a list: pass its items' : 'a list: pass one of its items';
-  if (kind === 'Pod' && isRecord(object.spec?.template ?? object.spec?.jobTemplate)) return 'a workload: pass its pod template';
+  if (typeof object.ok === 'boolean') return 'a result: pass what it holds';
+  const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
+  if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';
+  if (kind === 'Pod' && Array.isArray(object.containers)) return 'its spec: pass { spec }';
   const found = kindOf(object) ?? kind;
   return found === kind ? undefined : `the kind ${JSON.stringify(found.slice(0, 63))}`;
 }

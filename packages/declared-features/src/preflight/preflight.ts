@@ -1,7 +1,7 @@
 import { newestMinor } from '../registry/releases.js';
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
-import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { Registry } from '../registry/registry.js';
+import { warnOfUnknownChange } from '../slips.js';
 import { isLater, readVersion } from '../version.js';
 import { blockedNode, byNode, type BlockedNode } from './blocked.js';
 import { departuresOf, type AffectedPod } from './departures.js';
@@ -65,7 +65,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   requireOptions('preflight', input, ['nodes', 'pods', 'change']);
   const { nodes, pods, change, controlPlaneVersion, registry } = input;
   const changes = [change].flat();
-  for (const each of changes) warnOfKind(each, 'NodeChange');
+  for (const each of changes) warnOfUnknownChange(each);
   const plans = planNodes(nodes, changes, registry);
   const all = [...plans.values()];
   const versions = new Set(

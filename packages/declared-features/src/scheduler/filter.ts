@@ -1,8 +1,9 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
-import { declaredFeaturesOf, featuresOrWarn, isOrWarn, onlyOf, wrongKind } from '../reading.js';
+import { declaredFeaturesOf, featuresOrWarn, onlyOf, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
+import { warnOfSlip } from '../slips.js';
 import { preFilter } from './pre-filter.js';
 import { settleScheduler, type Scheduler } from './scheduler.js';
 
@@ -46,17 +47,19 @@ export function filter(required: readonly string[] | null | undefined, node: Inp
 }
 
 /**
- * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is required, none if inference fails. Outside a
- * scheduler, or for repeated queries, use `createNodeFeatureIndex`.
+ * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is required. If inference fails, it calls
+ * `console.warn` and returns none. Outside a scheduler, or for repeated queries, use `createNodeFeatureIndex`.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);
  * ```
  */
 export function feasibleNodes<N extends Input<Node>>(pod: Input<Pod>, nodes: Iterable<N>, scheduler: Scheduler): readonly N[] {
-  if (!isOrWarn(pod, 'Pod')) return [];
   const before = preFilter(pod, scheduler);
   if (before.status === 'Skip') return onlyOf('Node', nodes);
-  if (before.status === 'Error') return [];
+  if (before.status === 'Error') {
+    warnOfSlip(`feasibleNodes(pod, nodes, { version }) finds no node: ${before.detail}`);
+    return [];
+  }
   return onlyOf('Node', nodes).filter((node) => filter(before.required, node, scheduler).status === 'Success');
 }

@@ -14,7 +14,9 @@ export interface Store<T extends KubeObject> {
 }
 
 /** `namespace/name`, or `name` where there is no namespace. */
-export const keyOf = ({ metadata }: KubeObject | { readonly metadata?: Pick<NonNullable<KubeObject['metadata']>, 'name' | 'namespace'> }): string =>
+export const keyOf = ({
+  metadata,
+}: KubeObject | { readonly metadata?: Pick<NonNullable<KubeObject['metadata']>, 'name' | 'namespace'> }): string =>
   metadata?.namespace === undefined || metadata.namespace === '' ? (metadata?.name ?? '') : `${metadata.namespace}/${metadata.name ?? ''}`;
 
 /** Splits a key into namespace and name. */

@@ -21,7 +21,10 @@ export interface TransitionNodeOptions {
   readonly message?: string | undefined;
   /** How ready marks and results are written. Default: `gep` if the node has such a label of GEP-0031, otherwise `shipped`. */
   readonly vocabulary?: 'gep' | 'shipped' | undefined;
-  /** Name that is recorded with the cordon. A cordon of another owner is never removed. Default: `gardener-inplace`. Limit: 200 characters. */
+  /**
+   * Name that is recorded with the cordon. Pass the same one with every event, because a cordon of another owner is never removed.
+   * Default: `gardener-inplace`. Limit: 200 characters.
+   */
   readonly owner?: string | undefined;
 }
 

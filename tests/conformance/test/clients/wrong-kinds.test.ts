@@ -24,6 +24,7 @@ const mistakes: Readonly<Record<string, (object: object) => unknown>> = {
   'a list without a kind': (object) => ({ items: [object] }),
   'another kind': (object) => ({ ...object, kind: 'ConfigMap' }),
   'an item of a typed list of another kind': () => ObjectSerializer.deserialize({ metadata: { name: 'a' } }, 'V1Service', ''),
+  'the result that holds it': (value) => ({ ok: true, value }),
   'the function that loads it': (object) => () => object,
 };
 
@@ -74,7 +75,7 @@ it('a new function at these roots needs a row in the table, or an entry in the l
   expect(exported.filter(([name, value]) => typeof value === 'function' && !known.includes(name))).toEqual([]);
 });
 
-describe('the whole of an argument that holds objects', () => {
+describe('a slip in another argument', () => {
   const snapshot = snapshotOf(plain);
   const pool = { metadata: { name: 'a' }, spec: { nodeSelector: {}, upToDate: ['true'], apply: ['true'] } };
   const promised = (value: unknown) => Promise.resolve(value) as never;
@@ -86,6 +87,10 @@ describe('the whole of an argument that holds objects', () => {
     ['pods that are a Kubernetes list', () => rollout.planPool({ ...snapshot, pods: { items: [] } as never }, {}, now)],
     ['surroundings that are a promise', () => handlers.judgeInPlacePool(pool, promised({}))],
     ['a change that is a promise', () => features.preflight({ nodes: [], pods: [], change: promised({}) })],
+    ['a change with an unknown key', () => features.preflight({ nodes: [], pods: [], change: { version: '1.35.0' } as never })],
+    ['a version in place of the scheduler', () => features.feasibleNodes(plain.pod, [], '1.36.2' as never)],
+    ['a misspelt gate', () => features.feasibleNodes({}, [{}, {}], { version: '1.35.4', featureGates: { NodeDeclaredFeature: true } })],
+    ["a pod's spec in place of the pod", () => features.feasibleNodes(plain.pod.spec as never, [], { version: '1.36.2' })],
     ['a profile in place of the options', () => validation.validateShootCreate(plain.shoot, rightObjects.CloudProfile as never)],
     ['rollouts that are a promise', () => pools.rolloutAnswer(promised([]))],
     ['a node config that is a promise', () => pools.diffOperatingSystemConfig(plain.config, promised(plain.config), {} as never)],
@@ -96,6 +101,13 @@ describe('the whole of an argument that holds objects', () => {
     call();
     expect(warn.mock.calls).toEqual([[expect.any(TypeError)]]);
   });
+});
+
+it('declaredFeaturesHandler warns if it is asked about Shoots', () => {
+  const handler = handlers.declaredFeaturesHandler({ nodes: new Map(), isReady: () => true, server: { version: '1.36.2' } });
+  const resource = { group: 'core.gardener.cloud', version: 'v1beta1', resource: 'shoots' };
+  const verdict = handler({ uid: '1', operation: 'CREATE', resource, object: plain.shoot });
+  expect(verdict).toEqual({ allowed: true, warnings: [expect.stringContaining('only pods')] });
 });
 
 it('a member named constructor is data like any other', () => {
@@ -109,6 +121,7 @@ describe('a workload', () => {
   it.each([
     ['a Deployment', { kind: 'Deployment', spec: { template } }],
     ['a Deployment from a list', { spec: { template } }],
+    ["a Deployment's spec", { template }],
     ['a CronJob from a list', { spec: { jobTemplate: { spec: { template } } } }],
   ])('is not taken for a pod that needs nothing: %s', (_, workload) => {
     expect(features.requiredForScheduling(workload as never, '1.36.1')).toEqual({
