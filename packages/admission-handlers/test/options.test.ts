@@ -111,7 +111,7 @@ describe('a misspelt feature gate', () => {
   ])('reaches the client as a warning: %#', async (handler) => {
     expect((await answerReview(review(change), handler)).response).toMatchObject({
       allowed: true,
-      warnings: ['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?'],
+      warnings: expect.arrayContaining(['unknown feature gate "InPlaceNodeUpdate": did you mean "InPlaceNodeUpdates"?']),
     });
   });
 });

@@ -18,6 +18,8 @@ const files = ['packages', 'tests', 'tests/cluster', 'tools', 'examples']
 /** Stands in for code, or asks how it was called. */
 const listensToCalls = /\bjest\s*\.\s*(?:fn|mock|unstable_mockModule|spyOn|replaceProperty)\b|\btoHaveBeen[A-Z]\w*\(|\.mock\.calls\b/;
 
+const muted = 'warnings on the console, which are only muted';
+
 /** What leaves no state behind that a test could look at. */
 const leavesNoState: Readonly<Record<string, string>> = {
   'packages/admission/test/server.slow.test.ts': 'the limit of four seconds, which nobody wants to wait for',
@@ -26,10 +28,20 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'packages/controller/test/calls/requests.test.ts': 'a machine that sleeps, and the proxy variable of the process',
   'packages/controller/test/node-rollout-first-try.slow.test.ts': 'what is written to standard error',
   'packages/controller/test/planner-facts.slow.test.ts': 'what the planners are given, and how often they are asked',
+  'packages/declared-features/test/hostile.slow.test.ts': muted,
+  'packages/declared-features/test/malformed.test.ts': muted,
   'packages/declared-features/test/usage/usage.test.ts': 'what an example prints',
   'packages/kube-runtime/test/client/watch.slow.test.ts': 'the keep-alive of a socket, which can not be read',
   'packages/node-update/test/pools/reports.test.ts': 'the random part of a pause',
+  'packages/state-machine/test/damaged-objects.test.ts': muted,
   'packages/test-cluster/test/cluster.slow.test.ts': 'a warning of the process',
+  'packages/validation/test/malformed.slow.test.ts': muted,
+  'packages/worker-pool/test/malformed-input.slow.test.ts': muted,
+  'packages/worker-pool/test/odd-content.test.ts': muted,
+  'tests/conformance/test/clients/dropped-fields.test.ts': 'a warning on the console',
+  'tests/conformance/test/clients/every-function.slow.test.ts': muted,
+  'tests/conformance/test/clients/lookups-and-ports.test.ts': muted,
+  'tests/conformance/test/clients/wrong-kinds.test.ts': 'a warning on the console',
 };
 
 describe('§12.2 the state of the world is asserted, not the calls', () => {

@@ -1,5 +1,8 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import * as machine from '../src/index.js';
+
+// Much of this input is the wrong kind of thing, which gets a warning.
+jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 
 const now = '2026-11-30T12:00:00Z';
 const cycle: Record<string, unknown> = { kind: 'Node' };
