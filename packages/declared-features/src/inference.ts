@@ -4,7 +4,7 @@ import type { Feature } from './feature.js';
 import { warnOfDroppedPodFields } from './features/newer-fields.js';
 import { readable, reasonOf, withoutDates, wrongKind } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
-import { isBuiltIn, isSince, registryFor, releaseOf } from './registry/releases.js';
+import { builtIn, isBuiltIn, isSince, registryFor, releaseOf } from './registry/releases.js';
 import { readVersion } from './version.js';
 
 /** Names of the required features in byte order, or an error. */
@@ -28,12 +28,17 @@ function podFor(registry: Registry, pod: Input<Pod>): Pod {
   return (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
 }
 
-const infer = (registry: Registry, targetVersion: Version, isNeeded: (feature: Feature) => boolean): Requirement => {
+/** About half of the built-in features concern only updates. Leaving them out makes the question about a pod faster. */
+const runningFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
+  builtIn.map((registry) => [registry, registry.features.filter((feature) => 'isNeededToRun' in feature)]),
+);
+
+const infer = (features: readonly Feature[], targetVersion: Version, isNeeded: (feature: Feature) => boolean): Requirement => {
   if (typeof targetVersion !== 'string') return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
   const version = readVersion(targetVersion);
   if (version === undefined) return fail('VERSION_UNPARSABLE', targetVersion, 'target version is not a version such as 1.36.2');
   let required: string[] | undefined;
-  for (const feature of registry.features) {
+  for (const feature of features) {
     try {
       if (isPastMaxVersion(feature, version) || !isNeeded(feature)) continue;
     } catch (error) {
@@ -67,7 +72,7 @@ export function requiredForScheduling(
   const refusal = notAPod(pod);
   if (refusal !== undefined) return refusal;
   const subject = podFor(registry, pod);
-  return infer(registry, targetVersion, (feature) => feature.isNeededToRun?.(subject) === true);
+  return infer(runningFeatures.get(registry) ?? registry.features, targetVersion, (feature) => feature.isNeededToRun?.(subject) === true);
 }
 
 /**
@@ -98,7 +103,7 @@ export function inferForUpdate(oldPod: Input<Pod>, newPod: Input<Pod>, { version
   const after = podFor(registry, newPod);
   const countsNewNeeds = isSince(release, '1.38');
   return infer(
-    registry,
+    registry.features,
     version,
     (feature) =>
       feature.isNeededToUpdate?.(before, after) === true ||

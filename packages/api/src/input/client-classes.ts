@@ -9,9 +9,9 @@ interface ClientClass {
 
 /** The fields that the class of an object can hold. Undefined if it is not a class of the client. */
 export function fieldsOfClass(object: object): Fields | undefined {
-  // JSON may have a member of that name.
   const made: unknown = object.constructor;
-  return typeof made === 'function' ? (made as ClientClass).getAttributeTypeMap?.() : undefined;
+  // JSON may have a member of that name.
+  return made !== Object && typeof made === 'function' ? (made as ClientClass).getAttributeTypeMap?.() : undefined;
 }
 
 /** Each class is asked once for each field, which also keeps a list of thousands to one warning. */

@@ -24,8 +24,8 @@ const newerFields: ReadonlyMap<string, readonly Path[]> = new Map([
 /** Warns if the pod's client drops a field that one of the registry's features reads. @internal */
 export function warnOfDroppedPodFields(pod: Input<Pod> | undefined, { names }: Registry): void {
   // Raw JSON is the usual case, and must stay fast.
-  const isOfClient = pod?.spec?.constructor !== undefined && 'getAttributeTypeMap' in pod.spec.constructor;
-  if (!isOfClient) return;
+  const made = pod?.spec?.constructor;
+  if (made === undefined || made === Object) return;
   warnOfDroppedFields(
     pod,
     names.flatMap((name) => newerFields.get(name) ?? []),

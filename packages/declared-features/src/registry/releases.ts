@@ -13,7 +13,7 @@ import { podLevelResourcesResize, podLevelResourcesResize135 } from '../features
 import { restartAllContainers } from '../features/restart-all-containers.js';
 import { userNamespacesHostNetwork } from '../features/user-namespaces-host-network.js';
 import { volumeBindMountOptions } from '../features/volume-bind-mount-options.js';
-import { readVersion } from '../version.js';
+import { type ComponentVersion, readVersion } from '../version.js';
 import { type Minor, minors, type NewestMinor } from './minors.generated.js';
 import { createRegistry, type Registry } from './registry.js';
 
@@ -94,7 +94,19 @@ export const forVersion = (minor: Release | Minor): Registry => registries[Objec
  * (`0.0.0-…`), and an invalid or missing version.
  */
 export function releaseOf(version: string | null | undefined): Release {
-  const [major, minor] = typeof version === 'string' ? (readVersion(version)?.numbers ?? []) : [];
+  const read = typeof version === 'string' ? readVersion(version) : undefined;
+  if (read === undefined) return 'latest';
+  const known = knownReleases.get(read);
+  if (known !== undefined) return known;
+  const release = releaseOfNumbers(read);
+  knownReleases.set(read, release);
+  return release;
+}
+
+/** Each pod asks, and arithmetic on BigInts is slow. */
+const knownReleases = new WeakMap<ComponentVersion, Release>();
+
+function releaseOfNumbers({ numbers: [major, minor] }: ComponentVersion): Release {
   if (major === undefined || minor === undefined || (major === 0n && minor === 0n)) return 'latest';
   if (major < 1n || (major === 1n && minor < 35n)) return 'none';
   return major > 1n ? 'latest' : (olderMinors[Number(minor) - 35] ?? 'latest');
@@ -109,7 +121,8 @@ export function releaseOf(version: string | null | undefined): Release {
  */
 export const registryFor = (version: string | null | undefined): Registry => forVersion(releaseOf(version));
 
-const builtIn = Object.values(registries);
+/** The registries of all Kubernetes releases. @internal */
+export const builtIn = Object.values(registries);
 
 /** Whether a registry is that of a Kubernetes release. */
 export const isBuiltIn = (registry: Registry): boolean => builtIn.includes(registry);
