@@ -65,7 +65,7 @@ it("a late success from resultPatch does not end the new update, although the ag
   expect(() => after(reported, 'move-seen')).toThrow('success for v1');
 });
 
-it('the attempt of the last update does not spoil a label, whoever has marked the node ready', () => {
+it('the attempt of the last update does not spoil a label, also if drained has not removed it', () => {
   const updated = after(bare, `${begun}, update-succeeded, move-seen`);
   const next = transitionNode(after(updated, 'template-changed'), 'slot-granted', { now: at(60), target: 'v2' });
   expect(next.ok && notedTarget(after(next.node, 'label, move-seen'))).toBe('v2');
