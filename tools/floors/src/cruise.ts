@@ -8,12 +8,18 @@ export interface Floor {
   readonly packages: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Runs dependency-cruiser with the configuration in the current folder. */
+interface Plan {
+  readonly default: Required<Pick<IConfiguration, 'forbidden' | 'options'>>;
+  readonly floors: readonly Floor[];
+}
+
+/** The configuration in the current folder. */
+export const readPlan = async (): Promise<Plan> =>
+  (await import(pathToFileURL(join(process.cwd(), '.dependency-cruiser.mjs')).href)) as Plan;
+
+/** Runs dependency-cruiser with that configuration. */
 export async function cruiseFolders(folders: string[]): Promise<{ readonly result: ICruiseResult; readonly floors: readonly Floor[] }> {
-  const { default: configuration, floors } = (await import(pathToFileURL(join(process.cwd(), '.dependency-cruiser.mjs')).href)) as {
-    readonly default: Required<Pick<IConfiguration, 'forbidden' | 'options'>>;
-    readonly floors: readonly Floor[];
-  };
+  const { default: configuration, floors } = await readPlan();
   const { forbidden, options } = configuration;
   const { output } = await cruise(folders, { ...options, validate: true, ruleSet: { forbidden } }, options.enhancedResolveOptions);
   if (typeof output === 'string') throw new Error(`dependency-cruiser answered with text: ${output}`);

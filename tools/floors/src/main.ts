@@ -3,12 +3,14 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { format } from 'dependency-cruiser';
 import { blindSpots } from './blind-spots.js';
-import { cruiseFolders } from './cruise.js';
-import { packageGraph } from './graph.js';
+import { cruiseFolders, readPlan } from './cruise.js';
+import { byImports, byReferences, packageGraph } from './graph.js';
 import { manifestProblems } from './manifests.js';
 
 const page = 'docs/architecture.md';
 const place = /(?<=<!-- package graph: .* -->\n)[^]*?(?=<!-- end of package graph -->)/;
+
+const redrawing = "make the references of each tsconfig.json match the package's imports, and run `npm run generate`";
 
 /** The folders that have a package in each of their subfolders. */
 const parents = ['packages', 'tests', 'tools', 'examples'];
@@ -25,21 +27,20 @@ function pageWith(graph: string): string {
 }
 
 async function draw(): Promise<string[]> {
-  const { result, floors } = await cruiseFolders(sourcesIn('packages'));
-  const unseen = blindSpots(result, floors, sourcesIn('packages'));
-  if (unseen.length === 0) writeFileSync(page, pageWith(await packageGraph(result, floors)));
-  return unseen;
+  const { floors } = await readPlan();
+  writeFileSync(page, pageWith(await packageGraph(byReferences, floors)));
+  return [];
 }
 
 async function check(): Promise<string[]> {
   const { result, floors } = await cruiseFolders([...parents, 'scripts']);
   console.log((await format(result, { outputType: 'err-long' })).output);
-  const isDrawn = pageWith(await packageGraph(result, floors)) === read(page);
+  const isDrawn = pageWith(await packageGraph(byImports(result), floors)) === read(page);
   return [
     ...(result.summary.error === 0 ? [] : ['imports break the rules of .dependency-cruiser.mjs']),
     ...blindSpots(result, floors, parents.flatMap(sourcesIn)),
     ...sourcesIn('packages').flatMap((folder) => manifestProblems(result, dirname(folder), read)),
-    ...(isDrawn ? [] : [`${page} has an outdated package graph: run \`npm run generate\``]),
+    ...(isDrawn ? [] : [`${page} has an outdated package graph: ${redrawing}`]),
   ];
 }
 
