@@ -53,7 +53,7 @@ describe('pods of nodes that are updated', () => {
     expect(fleet.numberUpdated()).toBe(2);
   });
 
-  it('stay where their budget is never lifted: the node is given back with the reason', async () => {
+  it('stay while their budget is closed: the node is given back with the reason, and they leave as soon as it opens', async () => {
     await start({ nodes: 2 });
     await fleet.pin(['node-0'], 'osd');
     await guard('osd', 1);
@@ -63,14 +63,7 @@ describe('pods of nodes that are updated', () => {
     expect(refusal()).toContain('default/osd');
     await fleet.run(() => fleet.node('node-0').spec?.unschedulable !== true, 1);
     expect([fleet.node('node-0').spec?.unschedulable ?? false, seen]).toEqual([false, []]);
-  });
 
-  it('leave as soon as their budget opens after the node was given back', async () => {
-    await start({ nodes: 2 });
-    await fleet.pin(['node-0'], 'osd');
-    await guard('osd', 1);
-    await fleet.update(() => fleet.node('node-0').metadata?.annotations?.[marks.drainRefused] !== undefined, 180);
-    const seen = follow();
     await fleet.run(() => false, 7);
     expect(fleet.node('node-0').spec?.unschedulable).not.toBe(true);
     const body = { spec: { minAvailable: 0 } };

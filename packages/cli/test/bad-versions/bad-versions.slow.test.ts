@@ -10,31 +10,30 @@ const cases = Array.from({ length: count }, (_, index) => {
   return [isBad ? 'stops at the canary' : 'finishes', name, first + index] as const;
 });
 
-const isInSample = (seed: number): boolean => seed % 3 === 1;
+const planners = ['controller', 'InPlacePool', 'conductor'] as const;
+
+/** The planners share their core, so they take the seeds in turn. See docs/maintainers/testing.md for the ways to ask for more. */
+const plannerOf = (seed: number) => planners[seed % planners.length];
+const isSampled = process.env['FULL_MATRIX'] !== '1' && (process.env['ROLLOUT_SEED'] ?? process.env['ROLLOUT_SEEDS']) === undefined;
 
 it('the default seeds have every kind of story', () => {
   const stories = versions.map((_, seed) => storyOf(seed));
-  const [good, sample] = [stories.filter(({ version }) => !version.isBad), stories.filter((_, seed) => isInSample(seed))];
+  const [good, sample] = [stories.filter(({ version }) => !version.isBad), stories.filter((_, seed) => plannerOf(seed) === 'InPlacePool')];
   expect(new Set(good.flatMap(({ noise }) => noise.map(({ kind }) => kind))).size).toBe(6);
   expect(new Set(sample.flatMap(({ edit }) => edit?.kind ?? [])).size).toBe(3);
   expect([good.some(({ isQuick }) => isQuick), sample.some(({ asksAt }) => asksAt.length > 1)]).toEqual([true, true]);
 });
 
-describe.each(['controller', 'conductor', 'InPlacePool'] as const)(
-  'despite kills, outages, deleted nodes and wrong clocks, the %s',
-  (planner) => {
-    // InPlacePools have the controller's loop and gates, so a sample is enough unless seeds were asked for.
-    const isSampled = planner === 'InPlacePool' && (process.env['ROLLOUT_SEED'] ?? process.env['ROLLOUT_SEEDS']) === undefined;
-    it.each(cases.filter(([, , seed]) => !isSampled || isInSample(seed)))(
-      '%s if the new version %s (seed %i)',
-      async (_outcome, _name, seed) => {
-        const story = storyOf(seed);
-        const { violation, log } = await play(planner, story);
-        if (violation === undefined) return;
-        const replay = `ROLLOUT_SEED=${seed} npm test -- cli/test/bad-versions -t 'the ${planner}'`;
-        const given = JSON.stringify({ ...story, version: story.version.name });
-        throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
-      },
-    );
-  },
-);
+describe.each(planners)('despite kills, outages, deleted nodes and wrong clocks, the %s', (planner) => {
+  it.each(cases.filter(([, , seed]) => !isSampled || plannerOf(seed) === planner))(
+    '%s if the new version %s (seed %i)',
+    async (_outcome, _name, seed) => {
+      const story = storyOf(seed);
+      const { violation, log } = await play(planner, story);
+      if (violation === undefined) return;
+      const replay = `ROLLOUT_SEED=${seed} npm test -- cli/test/bad-versions -t 'the ${planner}'`;
+      const given = JSON.stringify({ ...story, version: story.version.name });
+      throw new Error([violation, `Replay: ${replay}`, `Story: ${given}`, 'Minute  Event', ...log].join('\n'));
+    },
+  );
+});

@@ -3,6 +3,7 @@ import { type InPlacePool, marks, type Pod } from '@gardener-inplace/api';
 import { findCondition, nameOf } from '@gardener-inplace/api/helpers';
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { goOnFrom, isRequested, landmarks, minute, nodesOf, phaseOf, snapshotOf, statesOf, stopPool } from './pool-cluster.js';
+import { sampleOf } from './sample.js';
 import type { StoredState } from './stored-states.js';
 
 afterEach(stopPool);
@@ -17,12 +18,14 @@ const podsOf = ({ objects }: StoredState) => Object.values(objects).filter(({ ki
 const planOf = (state: StoredState) => planInPlacePool(snapshotOf(poolOf(state), nodesOf(state), podsOf(state)), state.now);
 const recordOf = ({ status }: Pick<InPlacePool, 'status'>) => JSON.parse(status?.record ?? '{}') as Record<string, unknown>;
 
-describe.each(['19d03a0', '417bbd0', '0d44562', '91cee8a'])('an InPlacePool that %s left half way', (release) => {
+const releases = ['19d03a0', '417bbd0', '0d44562', '91cee8a'];
+
+describe.each(releases)('an InPlacePool that %s left half way', (release) => {
   const moments = [...landmarks(release, 'automatic'), ...landmarks(release, 'manual')].filter(({ phases }) =>
     /Selected|Draining|Ready|Updating|Succ/.test(phases),
   );
 
-  it.each(moments)('$course: goes on from $phases, and starts no update twice', async ({ state }) => {
+  it.each(sampleOf(moments, releases.indexOf(release)))('$course: goes on from $phases, and starts no update twice', async ({ state }) => {
     const waiting = nodesOf(state).filter((node) => node.status?.nodeInfo?.osImage === 'v1' && phaseOf(node) !== 'Updating');
     const { seen, finish } = await goOnFrom(state);
     await finish();

@@ -7,6 +7,7 @@ import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { parse } from 'yaml';
 import { type Fleet, startFleet, systemOf } from './fleet.js';
 import { rehearseFrom } from './rehearsed.js';
+import { sampleOf } from './sample.js';
 import { classesOf, isClean, rollOut, type Scenario, scenarios, soakMinutes, wantedClasses } from './scenarios.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
@@ -41,13 +42,16 @@ function goodEnding({ deployments }: Pool): ReturnType<typeof ending> {
 const uidsOf = ({ objects }: StoredState, kind: string): readonly string[] =>
   Object.values(objects).flatMap((object) => (object.kind === kind ? [object.metadata.uid ?? ''] : []));
 
+const releases = [...new Set(scenarios.map(({ release }) => release))];
+const turnOf = ({ release }: Scenario): number => releases.indexOf(release);
+
 const keepsMachines = ({ name }: Scenario): boolean => !name.startsWith('surge');
 
 describe('a rollout that an earlier release left half way', () => {
-  it.each(scenarios)('$release, $name: ends well from every state that was stored', (scenario) => {
+  it.each(scenarios)('$release, $name: ends well from the states that were stored', (scenario) => {
     const states = readStates(scenario);
     expect(states.length).toBeGreaterThan(30);
-    for (const [index, state] of states.entries()) {
+    for (const [index, state] of sampleOf([...states.entries()], turnOf(scenario))) {
       const { snapshot, updatedTwice } = rehearseFrom(state, scenario);
       expect({ index, ...ending(snapshot) }).toEqual({ index, ...goodEnding(snapshot) });
       expect({ index, updatedTwice }).toEqual({ index, updatedTwice: [] });
@@ -58,14 +62,15 @@ describe('a rollout that an earlier release left half way', () => {
 });
 
 /** The first state in which a node is in each phase: one start of the whole controller for every state would take minutes. */
-function landmarks() {
+function landmarks(release: string) {
   const seen = new Set<string>();
-  return scenarios.flatMap((scenario) =>
+  const ofRelease = scenarios.filter((scenario) => scenario.release === release);
+  return ofRelease.flatMap((scenario) =>
     readStates(scenario).flatMap((state) => {
       const nodes = Object.values(state.objects).filter(({ kind }) => kind === 'Node') as unknown as readonly Node[];
       return nodes.flatMap((node) => {
         const { phase } = decodeNode(node);
-        const landmark = `${scenario.release} ${scenario.policy.vocabulary} ${phase}`;
+        const landmark = `${scenario.policy.vocabulary} ${phase}`;
         if (seen.has(landmark)) return [];
         seen.add(landmark);
         return [{ name: `${scenario.release}, ${scenario.name}`, phase, scenario, state }];
@@ -109,14 +114,17 @@ describe('the controller on a saved cluster of an earlier release', () => {
     expect(minutesSoaked()).toBeLessThan(2 * soakMinutes);
   });
 
-  it.each(landmarks())('$name: goes on from $phase', async ({ scenario, state }) => {
-    fleet = await startFleet({ ...scenario, now: state.now, saved: savedCluster(state) });
-    await rollOut(fleet, scenario);
-    const pool = { deployments: fleet.deployments(), machineSets: fleet.sets(), machines: fleet.machines(), nodes: fleet.nodes() };
-    expect(ending(pool)).toEqual(goodEnding(pool));
-    expect([...fleet.reboots.values()].filter((times) => times > 1)).toEqual([]);
-    expect(fleet.inVain).toEqual([]);
-    if (keepsMachines(scenario))
-      expect(pool.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(uidsOf(state, 'Machine').toSorted());
-  });
+  it.each(releases.flatMap((release, turn) => sampleOf(landmarks(release), turn)))(
+    '$name: goes on from $phase',
+    async ({ scenario, state }) => {
+      fleet = await startFleet({ ...scenario, now: state.now, saved: savedCluster(state) });
+      await rollOut(fleet, scenario);
+      const pool = { deployments: fleet.deployments(), machineSets: fleet.sets(), machines: fleet.machines(), nodes: fleet.nodes() };
+      expect(ending(pool)).toEqual(goodEnding(pool));
+      expect([...fleet.reboots.values()].filter((times) => times > 1)).toEqual([]);
+      expect(fleet.inVain).toEqual([]);
+      if (keepsMachines(scenario))
+        expect(pool.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(uidsOf(state, 'Machine').toSorted());
+    },
+  );
 });

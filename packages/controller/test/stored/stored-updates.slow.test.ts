@@ -7,6 +7,7 @@ import type { NodesPlan } from '@gardener-inplace/rollout';
 import { createVirtualTime } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { runNodeRollout, sendWrites } from '../../src/index.js';
+import { sampleOf } from './sample.js';
 import { readStates, savedCluster, type StoredState } from './stored-states.js';
 
 const minute = 60_000;
@@ -89,19 +90,21 @@ async function goOnFrom(state: StoredState) {
   return { store, updated, nodes, pass, finish, retry };
 }
 
-describe.each(['417bbd0', '0d44562', '91cee8a'])('a rollout that runNodeRollout of %s left half way, with the option update', (release) => {
-  const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
-  const all = statesOf('stopped').map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
-  // To save time, a later release gets only the last state for each combination of phases.
-  const isTriedInFull = ['417bbd0', '0d44562'].includes(release);
-  const moments = isTriedInFull ? all : [...new Map(all.map((moment) => [moment.phases, moment])).values()];
+const releases = ['417bbd0', '0d44562', '91cee8a'];
 
-  it.each(moments)('goes on from state $index, $phases, and repeats only an update that has no result', async ({ state }) => {
-    const waiting = nodesOf(state).filter((node) => !hasReachedTarget(node) && phaseOf(node) !== 'Succeeded');
-    const { updated, finish } = await goOnFrom(state);
-    await finish();
-    expect(updated).toEqual(waiting.map(nameOf));
-  });
+describe.each(releases)('a rollout that runNodeRollout of %s left half way, with the option update', (release) => {
+  const statesOf = (course: string) => readStates({ release, name: `update-${course}` });
+  const moments = statesOf('stopped').map((state, index) => ({ index, phases: nodesOf(state).map(phaseOf).join(), state }));
+
+  it.each(sampleOf(moments, releases.indexOf(release)))(
+    'goes on from state $index, $phases, and repeats only an update that has no result',
+    async ({ state }) => {
+      const waiting = nodesOf(state).filter((node) => !hasReachedTarget(node) && phaseOf(node) !== 'Succeeded');
+      const { updated, finish } = await goOnFrom(state);
+      await finish();
+      expect(updated).toEqual(waiting.map(nameOf));
+    },
+  );
 
   it('stays stopped by its failed node until that is retried', async () => {
     const { updated, nodes, pass, finish, retry } = await goOnFrom(statesOf('failed').at(-1)!);

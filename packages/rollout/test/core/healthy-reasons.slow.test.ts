@@ -6,6 +6,7 @@ import type { PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { InPlace } from '../stories/plain-pools.js';
 import { first, gpus, notReady, podOf, ready, type Rollout, second } from '../stories/world.js';
+import { matrix } from '../support/matrix.js';
 
 const shownFor = (pool: Rollout): readonly string[] => pool.report().nodes.map(({ blocker }) => blocker.shownAs ?? blocker.code);
 const reasonOf = (pool: InPlace): string | undefined => findCondition({ status: pool.plan().status }, 'Complete')?.reason;
@@ -20,7 +21,7 @@ function justBack<P extends Rollout>(pool: P): P {
   return pool;
 }
 
-describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
+describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
   it('shows a running update and the nodes behind it without advice', () => {
     const pool = kinds[kind]({}, 2);
     pool.after(0);

@@ -10,6 +10,7 @@ import { type Kind, kinds } from '../stories/kinds.js';
 import { Plain } from '../stories/plain-pools.js';
 import { healthyReplicas } from '../stories/starts.js';
 import { first, podOf, ready, type Rollout, second } from '../stories/world.js';
+import { matrix } from '../support/matrix.js';
 
 const label = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const labelled = (value: string | null) => ({ metadata: { labels: { [label]: value } } });
@@ -32,7 +33,7 @@ function finish(pool: Rollout): void {
 
 const draining = (Object.keys(kinds) as Kind[]).filter((kind) => kind !== 'selecting conductor');
 
-describe.each(draining)('loadBalancerDelay: %s', (kind) => {
+describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
   function poolOf(policy: PoolPolicy = {}, size = 2): Rollout {
     const pool = kinds[kind]({ loadBalancerDelay: '3m', ...policy }, size);
     pool.pods = [podOf('ReplicaSet', 'web', first)];

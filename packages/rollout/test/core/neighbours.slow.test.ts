@@ -3,6 +3,7 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, forecastPool, type Gate, planNodes, type PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
+import { matrix } from '../support/matrix.js';
 import { first, fourth, gpus, notReady, type Rollout, second, third } from './health/rollouts.js';
 
 const perRack = { maxUnavailable: 3, maxUnavailablePer: { rack: 1 } };
@@ -15,7 +16,7 @@ function racked(kind: Kind, policy: PoolPolicy = perRack): Rollout {
   return pool;
 }
 
-describe.each(Object.keys(kinds) as readonly Kind[])('one node per rack, in %s', (kind) => {
+describe.each(matrix(Object.keys(kinds) as readonly Kind[]))('one node per rack, in %s', (kind, it) => {
   it('takes one of each, says why the others wait, and finishes', () => {
     const pool = racked(kind);
     pool.after(0);

@@ -7,6 +7,7 @@ import { withdrawalWrites } from '../../src/conductor.js';
 import type { Conducted } from '../stories/gardener-pools.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { first, notReady, podOf, ready, type Rollout, second, third } from '../stories/world.js';
+import { matrix } from '../support/matrix.js';
 
 const everyKind = Object.keys(kinds) as Kind[];
 const draining = everyKind.filter((kind) => kind !== 'selecting conductor');
@@ -51,7 +52,7 @@ const statesAfter = (pool: Rollout, ...minutes: number[]) => minutes.map((each) 
 const leave = (pool: Rollout, name: string) => Object.assign(pool, { pods: pool.pods.filter((pod) => nameOf(pod) !== name) });
 const spare = (more: Node = {}): Node => ({ status: { conditions: [ready] }, ...more, metadata: { name: 'spare', ...more.metadata } });
 
-describe.each(draining)('%s', (kind) => {
+describe.each(matrix(draining))('%s', (kind, it) => {
   it('asks every pod, quotes a refusal to a reader, and gives the node back with the pod', () => {
     const pool = poolOf(kind, [replica('vm'), replica('web')]);
     pool.after(0);

@@ -3,6 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { EvictionAnswer, PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { first, podOf, type Rollout } from '../stories/world.js';
+import { matrix } from '../support/matrix.js';
 
 const closed = {
   metadata: { namespace: 'apps', name: 'vm', generation: 1 },
@@ -51,7 +52,7 @@ function minutesLeft(pool: Rollout): number {
 
 const repeat = (times: number, happens: () => void): void => Array.from({ length: times }).forEach(happens);
 
-describe.each<Kind>(['Machines', 'conductor', 'planNodes', 'InPlacePool'])('%s', (kind) => {
+describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s', (kind, it) => {
   // Without `onDrainTimeout`, the pod is deleted a minute early, for its grace period.
   describe.each<[PoolPolicy, number]>([
     [{ drainTimeout: '10m' }, 0],

@@ -2,6 +2,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { first, podOf, type Rollout, second } from '../stories/world.js';
+import { matrix } from '../support/matrix.js';
 
 const statuses = {
   open: { desiredHealthy: 5, currentHealthy: 6, disruptionsAllowed: 1 },
@@ -63,7 +64,7 @@ const open = (pool: Rollout): Rollout => Object.assign(pool, { budgets: [budget(
 const remove = (pool: Rollout): Rollout => Object.assign(pool, { budgets: [] });
 const recovering: Facts = { state: 'closed', since: -20, peerRestartedAt: -20 };
 
-describe.each<Kind>(['Machines', 'conductor', 'planNodes', 'InPlacePool'])('%s', (kind) => {
+describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s', (kind, it) => {
   describe.each([
     ['opens', open],
     ['is deleted', remove],

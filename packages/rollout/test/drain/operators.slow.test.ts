@@ -3,6 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { first, podOf, type Rollout, second } from '../stories/world.js';
+import { matrix } from '../support/matrix.js';
 
 const denial = 'admission webhook "brokers" denied the request: the operator restarts this pod';
 
@@ -38,7 +39,7 @@ function refused(kind: Kind, facts: Facts): Rollout {
   return pool;
 }
 
-describe.each<Kind>(['Machines', 'conductor', 'planNodes', 'InPlacePool'])('%s', (kind) => {
+describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s', (kind, it) => {
   it.each<[string, Facts, number]>([
     ['a webhook refuses, and a peer has just been restarted', {}, 460],
     ['its budget is closed, and a peer has just been restarted', { refusal: 'no', budgets: [budget(2)] }, 460],

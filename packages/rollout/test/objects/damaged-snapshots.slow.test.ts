@@ -3,6 +3,7 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { attemptPatch, readiness } from '@gardener-inplace/node-state/agent';
 import { type CheckedSnapshot, planNodeDrain, planRollout, readSnapshot } from '../../src/machines.js';
 import { explain, requeueAfter, planPool, type PoolSnapshot, poolSnapshots } from '../../src/index.js';
+import { isFullMatrix } from '../support/matrix.js';
 import { pod, poolBeforeUpdate } from '../support/pool-builder.js';
 import { drive, type PoolDriver } from '../support/pool-driver.js';
 
@@ -105,8 +106,10 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
   const values = state === start ? hostile : hostile.filter((value) => typeof value === 'object' || typeof value === 'string');
   it('ends no question with an exception, whatever stands in one place, and is given no size that is none', () => {
     const found = new Set<string>();
-    for (const path of formsOf(state).filter(({ length }) => length > 0)) {
-      for (const by of values) {
+    for (const [place, path] of formsOf(state)
+      .filter(({ length }) => length > 0)
+      .entries()) {
+      for (const by of values.filter((_, index) => isFullMatrix || (place + index) % 3 === 0)) {
         const damaged = damage(state, path, by) as PoolSnapshot;
         try {
           poolSnapshots(damaged as never);

@@ -9,10 +9,11 @@ import { policySchema, resolvePolicy } from '../../src/policy.js';
 import { timeoutOfAction } from '../../src/policy/actions.js';
 import { rulesOf } from '../../src/policy/rules.js';
 import { Caller, url } from '../core/calls/caller.js';
-import { type Kind, kinds } from '../stories/kinds.js';
+import { kinds } from '../stories/kinds.js';
 import { InPlace } from '../stories/plain-pools.js';
 import { healthyReplicas } from '../stories/starts.js';
 import { first, gpus, podOf, type Rollout, second } from '../stories/world.js';
+import { sampledKinds } from '../support/matrix.js';
 
 type Description = readonly [path: string, text: string];
 
@@ -132,12 +133,12 @@ function settingsOf(policy: PoolPolicy) {
   };
 }
 
-describe.each(situations.map(([title, policy, happens]) => ({ title, policy, happens })))('beside $title', ({ policy, happens }) => {
+describe.each(situations.map(([title, policy, happens]) => ({ title, policy, happens })))('beside $title', ({ title, policy, happens }) => {
   it('the printed defaults resolve to the same settings', () => {
     expect(settingsOf(writtenOut(policy, defaultsIn(general)).policy)).toEqual(settingsOf(policy));
   });
 
-  it.each<Kind>(['Machines', 'conductor', 'planNodes', 'InPlacePool', 'manual InPlacePool'])(
+  it.each(sampledKinds(['Machines', 'conductor', 'planNodes', 'InPlacePool', 'manual InPlacePool'], title))(
     'the printed defaults change nothing for %s',
     (kind) => {
       const expected = courseOf(kinds[kind](policy, 2), happens);

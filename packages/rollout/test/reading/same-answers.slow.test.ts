@@ -3,6 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { explain, explainNodePool, nodePools, type NodeReport, type PoolObjects, poolSnapshots } from '../../src/index.js';
 import { type PodQuestion, readNeededPods } from '../../src/reading.js';
+import { isFullMatrix } from '../support/matrix.js';
 import { podServer } from './pod-server.js';
 import { isLongAfterUpdate, now, type World, worlds } from './worlds.js';
 
@@ -35,7 +36,7 @@ const answers = {
 describe('the pods that a question needs', () => {
   // Making a world costs as much as the questions, so each is asked all of them.
   it('give the same reasons and reports as all pods do', async () => {
-    const numRuns = Number(process.env['RUNS'] ?? 220);
+    const numRuns = Number(process.env['RUNS'] ?? (isFullMatrix ? 220 : 100));
     const partial = new Map(Object.keys(answers).map((title) => [title, 0]));
     const property = fc.asyncProperty(worlds, async (world) => {
       for (const [title, [question, answer]] of Object.entries(answers)) {

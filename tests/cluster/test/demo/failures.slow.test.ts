@@ -1,7 +1,8 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from '@jest/globals';
-import { type QuickstartProcess, startQuickstart } from './quickstart-process.js';
+import type { QuickstartProcess } from './quickstart-process.js';
+import { nodeCount, startSmallQuickstart } from './small-quickstart.js';
 
 let quickstart: QuickstartProcess;
 afterEach(() => quickstart.dispose());
@@ -14,16 +15,16 @@ it.each([
     /^PROCESS_FAILED: node-agent ended with \d[^]*nonsense[^]*where: machines\/\S+\/node-agent.log\n/,
   ],
 ])('the quickstart names the node and the cause if %s', async (_, file, message) => {
-  quickstart = startQuickstart();
-  await quickstart.said('15 nodes are ready');
+  quickstart = startSmallQuickstart();
+  await quickstart.said(`${nodeCount} nodes are ready`);
   for (const machine of quickstart.machines()) writeFileSync(join(machine, file), 'nonsense: true\n');
   const { code, errors } = await quickstart.ended;
   expect([code, errors]).toEqual([1, expect.stringMatching(message)]);
 });
 
 it('the quickstart shows an error that an agent retries', async () => {
-  quickstart = startQuickstart();
-  await quickstart.said('15 nodes are ready');
+  quickstart = startSmallQuickstart();
+  await quickstart.said(`${nodeCount} nodes are ready`);
   for (const machine of quickstart.machines()) {
     // The machine's systemctl fails if it cannot write this file.
     const log = join(machine, 'run/systemctl.log');

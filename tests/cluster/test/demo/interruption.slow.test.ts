@@ -1,8 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
 import { until } from '@gardener-inplace-tests/cluster/until';
-import { hasProc, type QuickstartProcess, startQuickstart } from './quickstart-process.js';
-
-// On two busy cores, the start of 15 agents alone can take a minute.
+import { hasProc, type QuickstartProcess } from './quickstart-process.js';
+import { nodeCount, startSmallQuickstart } from './small-quickstart.js';
 
 let quickstart: QuickstartProcess;
 afterEach(() => quickstart.dispose());
@@ -10,10 +9,10 @@ afterEach(() => quickstart.dispose());
 (hasProc ? describe : describe.skip)('on Linux, an interrupted quickstart leaves neither process nor directory', () => {
   it.each([
     ['SIGTERM', 'Creating a Shoot', 143],
-    ['SIGINT', 'of 15 nodes have joined', 130],
-    ['SIGHUP', '15 nodes are ready', 129],
+    ['SIGINT', `of ${nodeCount} nodes have joined`, 130],
+    ['SIGHUP', `${nodeCount} nodes are ready`, 129],
   ] as const)('%s, sent once it says "%s", ends it with %i', async (signal, moment, code) => {
-    quickstart = startQuickstart();
+    quickstart = startSmallQuickstart();
     await quickstart.said(moment);
     expect(quickstart.leftovers()).not.toEqual([]);
     quickstart.child.kill(signal);
@@ -23,7 +22,7 @@ afterEach(() => quickstart.dispose());
   });
 
   it('changes nothing when the signal comes twice', async () => {
-    quickstart = startQuickstart();
+    quickstart = startSmallQuickstart();
     await quickstart.said('Creating a Shoot');
     quickstart.child.kill('SIGINT');
     quickstart.child.kill('SIGTERM');
@@ -33,9 +32,9 @@ afterEach(() => quickstart.dispose());
   });
 
   it('leaves no process even where SIGKILL gives it no time to end them', async () => {
-    quickstart = startQuickstart();
-    await quickstart.said('15 nodes are ready');
-    expect(quickstart.processes().length).toBeGreaterThan(15);
+    quickstart = startSmallQuickstart();
+    await quickstart.said(`${nodeCount} nodes are ready`);
+    expect(quickstart.processes().length).toBeGreaterThan(nodeCount);
     quickstart.child.kill('SIGKILL');
     await until('the end of its processes', () => quickstart.processes().length === 0);
     expect(quickstart.processes()).toEqual([]);

@@ -77,6 +77,10 @@ function* damaged(value: unknown, path: string): Generator<readonly [unknown, st
       yield [Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other }, place];
 }
 
+/** Every fourth damage, which gives each place three or four of the 13 kinds of junk. FULL_MATRIX=1 tries all. */
+const sampleOf = <Damage>(all: Iterable<Damage>): Damage[] =>
+  [...all].filter((_, index) => process.env['FULL_MATRIX'] === '1' || index % 4 === 0);
+
 function argumentsOf(call: Call): readonly (keyof Objects)[] {
   const used = new Set<keyof Objects>();
   call(new Proxy(plain, { get: (objects, name: keyof Objects) => used.add(name) && objects[name] }));
@@ -98,7 +102,7 @@ describe('whatever an object holds', () => {
   it.each(calls.filter(([name]) => name !== 'planPool' && name !== 'planRollout'))('%s does not throw', (_, call) => {
     const thrown = new Map<string, string>();
     for (const name of argumentsOf(call).filter((each) => each !== 'now'))
-      for (const [object, place] of damaged(draining[name], name)) {
+      for (const [object, place] of sampleOf(damaged(draining[name], name))) {
         // A missing object is the caller's mistake, and may be a TypeError.
         if (typeof object !== 'object' || object === null || Array.isArray(object) || object instanceof Date) continue;
         try {

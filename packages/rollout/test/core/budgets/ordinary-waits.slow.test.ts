@@ -4,6 +4,7 @@ import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { first, notReady, type Rollout, unready } from '../../stories/world.js';
+import { matrix } from '../../support/matrix.js';
 import { budget, member } from './workloads.js';
 
 const noon = '2026-11-30T12:00:00Z';
@@ -27,7 +28,7 @@ function reasonAfter(pool: Rollout, minutes: number): string {
   return shownAs === undefined ? code : `${code} as ${shownAs}`;
 }
 
-describe.each(Object.keys(kinds) as Kind[])('%s', (kind) => {
+describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
   it('shows a budget that the drain has used up as part of the drain, for five minutes', () => {
     const pool = draining(kind, [usedUp]);
     expect(reasonAfter(pool, 1)).toBe('BUDGET_USED_UP as DRAIN');

@@ -2,6 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { InPlace } from '../../stories/plain-pools.js';
+import { matrix, matrixWith } from '../../support/matrix.js';
 import { Caller, url } from '../calls/caller.js';
 import { first, fourth, gpus, notReady, ready, type Rollout, second, third } from './rollouts.js';
 import { allow, app, automatic, becomes, crashing, draining, every, finishes, holdWaiting, land } from './workloads.js';
@@ -9,7 +10,7 @@ import { allow, app, automatic, becomes, crashing, draining, every, finishes, ho
 type Deed = (pool: Rollout) => unknown;
 
 const withCanary = { canary: 1, soak: '10m' };
-const pools = [...every.map((kind) => [kind, {}] as const), ...automatic.map((kind) => [kind, withCanary] as const)];
+const pools = [...matrixWith(every, {}), ...matrixWith(automatic, withCanary)];
 
 const crash: Deed = (pool) => becomes(pool, app('web', first, crashing));
 const recover: Deed = (pool) => becomes(pool, app('web', first));
@@ -38,7 +39,7 @@ function startsAfter(pool: Rollout, end: Deed, pause = 0): number {
   return holdWaiting(pool, false).after(0) - 1;
 }
 
-describe.each(pools)('%s with %j', (kind, policy) => {
+describe.each(pools)('%s with %j', (kind, policy, it) => {
   it.each<[string, Deed, Deed, number]>([
     ['an application has failed', crash, recover, 6],
     ['a node was down', goDown, comeBack, 6],
@@ -113,7 +114,7 @@ describe.each(pools)('%s with %j', (kind, policy) => {
   });
 });
 
-describe.each(automatic)('%s', (kind) => {
+describe.each(matrix(automatic))('%s', (kind, it) => {
   it.each<[string, number, Deed]>([
     ['are back', 1, (pool) => pool.change(first, gpus('8'))],
     ['may change', 3, (pool) => allow(pool, 'nvidia.com/*')],

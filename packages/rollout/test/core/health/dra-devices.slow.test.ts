@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { lostDevices } from '../../../src/core/observe/dra-devices.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
+import { matrix } from '../../support/matrix.js';
 import { first } from './rollouts.js';
 
 const driver = 'gpu.example.com';
@@ -11,7 +12,7 @@ const evicting = tainted('NoExecute');
 const benchmark = tainted('NoSchedule', 'example.com/benchmark');
 const slicesOf = (devices: readonly object[]) => [{ spec: { nodeName: first, driver, pool: { name: first, generation: 1 }, devices } }];
 
-describe.each((Object.keys(kinds) as readonly Kind[]).filter((kind) => !kind.startsWith('manual')))('%s', (kind) => {
+describe.each(matrix((Object.keys(kinds) as readonly Kind[]).filter((kind) => !kind.startsWith('manual'))))('%s', (kind, it) => {
   function updated(before: readonly object[], after: readonly object[], mayChange: readonly string[] = []) {
     const pool = kinds[kind]({ mayChange }, 3);
     pool.facts = { resourceSlices: slicesOf(before) };

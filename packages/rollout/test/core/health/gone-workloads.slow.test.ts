@@ -4,6 +4,7 @@ import type { PoolPolicy } from '../../../src/index.js';
 import { awaitedNamespaces } from '../../../src/reading.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { InPlace } from '../../stories/plain-pools.js';
+import { matrixWith } from '../../support/matrix.js';
 import { first, fourth, type Rollout, second, third } from './rollouts.js';
 import { app, automatic, crashing, every, finishes, land } from './workloads.js';
 
@@ -26,9 +27,9 @@ function afterDeletion<Pool extends Rollout>(pool: Pool, accused?: string): Pool
   return pool;
 }
 
-const pools = [...every.map((kind) => [kind, {}] as const), ...automatic.map((kind) => [kind, withCanary] as const)];
+const pools = [...matrixWith(every, {}), ...matrixWith(automatic, withCanary)];
 
-describe.each(pools)('%s with %j', (kind: Kind, policy: PoolPolicy) => {
+describe.each(pools)('%s with %j', (kind, policy, it) => {
   const stopped = (accused?: string): Rollout => afterDeletion(kinds[kind](policy, 4), accused);
 
   it('the accused version stays stopped for months', () => {

@@ -6,6 +6,7 @@ import { readMarks } from '@gardener-inplace/node-state/marks';
 import { type Heartbeats, observeLeases } from '../../../src/index.js';
 import { hasShownLife } from '../../../src/node/heartbeats.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
+import { matrix } from '../../support/matrix.js';
 import { first, fourth, podOf, ready, type Rollout, second, third } from './rollouts.js';
 
 const acceptsOutage = { metadata: { annotations: { [marks.acceptEtcdOutage]: 'true' } } };
@@ -95,7 +96,7 @@ function read(pool: Rollout, ...silent: readonly string[]): Rollout {
 
 const later = (pool: Rollout, minutes: number): Rollout => Object.assign(pool, { minute: pool.minute + minutes });
 
-describe.each(every)('%s', (kind) => {
+describe.each(matrix(every))('%s', (kind, it) => {
   it('a node with a stale Lease does not start, and the others do', () => {
     const pool = kinds[kind]({}, 4);
     pool.pods = [podOf('ReplicaSet', 'web', first)];
@@ -125,7 +126,7 @@ it.each(every.filter((kind) => !kind.startsWith('manual')))('%s: a wrong clock a
   expect(read(later(pool, 5)).after(0)).toBe(2);
 });
 
-describe.each(driven)('%s', (kind) => {
+describe.each(matrix(driven))('%s', (kind, it) => {
   it('a success counts only after a renewal, although the Lease is not stale yet', () => {
     const pool = read(kinds[kind]({}, 4));
     pool.after(0);

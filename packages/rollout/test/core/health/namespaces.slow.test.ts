@@ -2,14 +2,15 @@ import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { checkPolicy, type PoolPolicy } from '../../../src/index.js';
 import { kinds } from '../../stories/kinds.js';
+import { matrixWith } from '../../support/matrix.js';
 import { first, fourth, gpus, second } from './rollouts.js';
 import { afterFirst, app, automatic, crashing, daemon, draining, every, finishes, land, noImage, pulling } from './workloads.js';
 
 const none = { workloadNamespaces: [] };
 const strict = { canary: 1, soak: '10m', waitForPods: true };
-const pools = [...every.map((kind) => [kind, {}] as const), ...automatic.map((kind) => [kind, strict] as const)];
+const pools = [...matrixWith(every, {}), ...matrixWith(automatic, strict)];
 
-describe.each(pools)('%s with %j', (kind, policy: PoolPolicy) => {
+describe.each(pools)('%s with %j', (kind, policy, it) => {
   const before = [app('web', first), app('api', first), daemon(first), daemon(second)];
   const withTrouble = (more: PoolPolicy, ...pods: readonly Pod[]) => land(afterFirst(kind, before, { ...policy, ...more }), ...pods);
 

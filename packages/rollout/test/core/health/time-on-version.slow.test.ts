@@ -1,11 +1,12 @@
 import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
+import { matrix, matrixWith } from '../../support/matrix.js';
 import { first, type Rollout, second, third } from './rollouts.js';
 import { app, automatic, becomes, crashing, daemon, every, finishes, holdWaiting, land, noImage } from './workloads.js';
 
 const day = 1440;
-const pools = [...every.map((kind) => [kind, {}] as const), ...automatic.map((kind) => [kind, { canary: 1, soak: '10m' }] as const)];
+const pools = [...matrixWith(every, {}), ...matrixWith(automatic, { canary: 1, soak: '10m' })];
 
 /** The first node is updated, and has run its pods for so many minutes. The others are held, so the rollout is open. */
 function afterRunning(kind: Kind, policy: PoolPolicy, minutes: number): Rollout {
@@ -21,7 +22,7 @@ function afterRunning(kind: Kind, policy: PoolPolicy, minutes: number): Rollout 
 const goDown = (pool: Rollout): Rollout =>
   pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'Unknown', lastTransitionTime: pool.time() }] } });
 
-describe.each(pools)('%s with %j', (kind, policy) => {
+describe.each(pools)('%s with %j', (kind, policy, it) => {
   it.each([
     [119, false],
     [120, true],
@@ -54,7 +55,7 @@ describe.each(pools)('%s with %j', (kind, policy) => {
   });
 });
 
-describe.each(automatic)('%s', (kind) => {
+describe.each(matrix(automatic))('%s', (kind, it) => {
   it.each([
     [230, false],
     [250, true],

@@ -2,6 +2,7 @@ import { marks, type Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
+import { matrix, matrixWith } from '../../support/matrix.js';
 import { Caller, url } from '../calls/caller.js';
 import { exited, first, fourth, podOf, type Rollout, second, third, unready } from './rollouts.js';
 import { afterFirst, app, automatic, becomes, crashing, daemon, database, draining, every, land, noImage } from './workloads.js';
@@ -25,9 +26,9 @@ function withVerdict(kind: Kind, policy: PoolPolicy = {}): Rollout {
   return pool;
 }
 
-const pools = [...every.map((kind) => [kind, {}] as const), ...automatic.map((kind) => [kind, withCanary] as const)];
+const pools = [...matrixWith(every, {}), ...matrixWith(automatic, withCanary)];
 
-describe.each(pools)('%s with %j', (kind, policy) => {
+describe.each(pools)('%s with %j', (kind, policy, it) => {
   /** How many updates have started once a soak would be over. */
   const later = (pool: Rollout): number => [0, 1, 10].map((minutes) => pool.after(minutes)).at(-1)!;
 
@@ -90,7 +91,7 @@ describe.each(pools)('%s with %j', (kind, policy) => {
   });
 });
 
-describe.each(every)('%s', (kind) => {
+describe.each(matrix(every))('%s', (kind, it) => {
   it('a failure of less than five minutes gives no verdict', () => {
     const pool = afterFirst(kind, [app('web', first)]);
     expect([land(pool, app('web', first, crashing)).after(0), pool.after(4)]).toEqual([1, 1]);
@@ -238,7 +239,7 @@ describe.each(every)('%s', (kind) => {
   });
 });
 
-describe.each(draining)('the drains of %s', (kind) => {
+describe.each(matrix(draining))('the drains of %s', (kind, it) => {
   const isOrdered = (pool: Rollout, name: string): boolean =>
     pool.drained().includes(name) && pool.node(name).metadata?.labels?.[marks.selected] !== undefined;
 

@@ -1,6 +1,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { kinds } from '../../stories/kinds.js';
+import { matrix } from '../../support/matrix.js';
 import { exited, first, fourth, notReady, ready, type Rollout, second, third, unready } from './rollouts.js';
 import {
   afterFirst,
@@ -19,7 +20,7 @@ import {
   revised,
 } from './workloads.js';
 
-describe.each(every)('%s', (kind) => {
+describe.each(matrix(every))('%s', (kind, it) => {
   /** The pods have been there for 40 minutes when the next node could start. */
   function judged(before: readonly Pod[], after: readonly Pod[]): Rollout {
     const pool = land(afterFirst(kind, before), ...after);
@@ -124,7 +125,7 @@ describe.each(every)('%s', (kind) => {
   });
 });
 
-describe.each(automatic)('with a canary, %s', (kind) => {
+describe.each(matrix(automatic))('with a canary, %s', (kind, it) => {
   const policy = { canary: 1, soak: '10m', maxUnavailable: 3 };
 
   it('a pod that is starting delays the end of the soak, and does not restart it', () => {
@@ -171,7 +172,7 @@ describe.each(automatic)('with a canary, %s', (kind) => {
   });
 });
 
-describe.each(draining)('the node that tries the canary, %s', (kind) => {
+describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it) => {
   const isOrdered = (pool: Rollout): boolean =>
     pool.node(second).metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !== undefined;
 

@@ -4,6 +4,7 @@ import { readiness } from '@gardener-inplace/node-state/agent';
 import { explain, planPool } from '../../../src/index.js';
 import { readRecord, viewPool } from '../../../src/machines.js';
 import { judgeHealth } from '../../../src/drivers/machines/health.js';
+import { isFullMatrix } from '../../support/matrix.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
@@ -29,7 +30,7 @@ const hasEnded = (pool: PoolDriver, nodes: number): boolean =>
 
 describe('slots of a pool of several deployments', () => {
   it.each([4, 6, 8])('of %i nodes none is away where only surge may cover for one: a surplus machine is spent once', (nodes) => {
-    for (let seed = 0; seed < 40; seed += 1) {
+    for (let seed = 0; seed < (isFullMatrix ? 40 : 10); seed += 1) {
       const pool = drive(poolBeforeUpdate({ nodes, zones: 2, maxUnavailable: 0, maxSurge: 1 }));
       let state = seed;
       const isLucky = (): boolean => (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;

@@ -6,6 +6,7 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
 import { planInPlacePool } from '../../../src/nodes.js';
 import { setAsideWrite } from '../../../src/index.js';
+import { isFullMatrix } from '../../support/matrix.js';
 import { Cluster, complete, kubelet, label } from './in-place-pools.js';
 
 type Spec = Partial<InPlacePoolSpec> & { readonly nodes?: string };
@@ -286,6 +287,6 @@ it('any pools finish within their limits, also with crashes and with leaders tha
       expect([cluster.done.toSorted(), cluster.states(), cluster.inPhase('Idle')]).toEqual([jobs, [complete, complete, complete], 'ABcde']);
       expect(JSON.stringify(cluster.all())).not.toMatch(/autoscaler|NoSchedule|candidate|"unschedulable":true/);
     }),
-    { numRuns: 15 },
+    { numRuns: isFullMatrix ? 15 : 6 },
   );
 });

@@ -2,6 +2,7 @@ import { marks, type Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from '../../stories/kinds.js';
+import { matrix } from '../../support/matrix.js';
 import { exited, first, fourth, notReady, type Rollout, second, third } from './rollouts.js';
 import { afterFirst, app, becomes, crashing, daemon, draining, every, finishes, land } from './workloads.js';
 
@@ -38,7 +39,7 @@ function halfway(kind: Kind): Rollout {
   return pool.release(second);
 }
 
-describe.each(every)('%s', (kind) => {
+describe.each(matrix(every))('%s', (kind, it) => {
   it('the way back has every pod of every failing workload on updated nodes, and no other', () => {
     const pool = failing(halfway(kind), app('web', first, crashing), app('web', second), app('api', second, crashing), app('db', first));
     expect(podsIn(pool)).toEqual([`api-${second}`, `web-${first}`, `web-${second}`]);

@@ -1,0 +1,40 @@
+// The core is the same for every kind of pool. So a case runs for the InPlacePool, which has rules of its own, and for one other kind.
+// FULL_MATRIX=1 runs it for every kind; see docs/maintainers/testing.md.
+import { it } from '@jest/globals';
+import type { PoolPolicy } from '../../src/index.js';
+import type { Kind } from '../stories/kinds.js';
+
+export const isFullMatrix = process.env['FULL_MATRIX'] === '1';
+
+/** Jest's `it`, for the cases that one kind gets. */
+type Cases = ((title: string, body: () => unknown) => void) & Pick<typeof it, 'each'>;
+
+const numberOf = (title: string): number => Buffer.from(title).reduce((sum, byte) => (sum * 31 + byte) % 1_000_003, 0);
+
+/** The title decides, so a case keeps its kind when others are added. The rows of a table take the kinds in turn. */
+export function sampledKinds(among: readonly Kind[], title: string, row = 0): readonly Kind[] {
+  if (isFullMatrix) return among;
+  const others = among.filter((kind) => kind !== 'InPlacePool');
+  const chosen = others[(numberOf(title) + row) % others.length];
+  return among.filter((kind) => kind === 'InPlacePool' || kind === chosen);
+}
+
+function casesOf(kind: Kind, among: readonly Kind[]): Cases {
+  const runs = (title: string, row?: number): boolean => sampledKinds(among, title, row).includes(kind);
+  const each = (table: readonly unknown[]) => (title: string, body: () => void) => {
+    const rows = table.filter((_, row) => runs(title, row));
+    if (rows.length > 0) it.each(rows)(title, body);
+  };
+  const one = (title: string, body: () => void): void => void (runs(title) && it(title, body));
+  return Object.assign(one, { each }) as Cases;
+}
+
+/**
+ * Rows for `describe.each`, with the `it` to use in the block. A case that only some kinds declare may run for the InPlacePool alone.
+ * @example describe.each(matrix(every))('%s', (kind, it) => {})
+ */
+export const matrix = (among: readonly Kind[]): [Kind, Cases][] => among.map((kind) => [kind, casesOf(kind, among)]);
+
+/** The same with a policy in each row. */
+export const matrixWith = (among: readonly Kind[], policy: PoolPolicy): [Kind, PoolPolicy, Cases][] =>
+  matrix(among).map(([kind, cases]) => [kind, policy, cases]);
