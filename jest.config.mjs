@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import inspector from 'node:inspector';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -39,7 +40,9 @@ const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }
 const needsSources = process.argv.some((flag) =>
   /^--(coverage|watch|watchAll|onlyChanged|changedSince|findRelatedTests)\b|^-o$/.test(flag),
 );
-const bundled = needsSources ? [] : packageNames().filter(isBundled);
+/** A breakpoint is set in a source file too. */
+const isDebugged = inspector.url() !== undefined;
+const bundled = needsSources || isDebugged ? [] : packageNames().filter(isBundled);
 
 /** Jest loads every module again for each test file. A bundle is one module where the sources are a hundred. */
 const bundleMappings = (name) => {
@@ -69,8 +72,8 @@ const project = (folder) => ({
 export default {
   rootDir: root,
   projects: tested.map(project),
-  // Many tests wait for a process or a socket, the slow ones most. More workers than cores keep the cores busy.
-  maxWorkers: Math.min(availableParallelism() + (level === 'quick' ? 1 : 2), 8),
+  // Many tests wait for a process or a socket, so one more worker keeps the cores busy. Further ones make each test cost more CPU time.
+  maxWorkers: Math.min(availableParallelism() + 1, 8),
   // ES modules of finished files are never freed, and a large heap makes collecting garbage and starting processes slow.
   workerIdleMemoryLimit: '800MB',
   // A busy machine makes tests slow, not wrong; one that hangs still ends. No test sets a lower limit.

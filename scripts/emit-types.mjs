@@ -1,10 +1,10 @@
-// Copies the declarations that a package's entries can reach from .tsbuild/src into dist/types, with those of the packages that it inlines.
-// They ship once, as .d.cts, which both module systems can import; the .d.ts of an entry re-exports them.
+// `node emit-types.mjs PACKAGE...` copies the declarations that a package's entries can reach from .tsbuild/src into dist/types, with those
+// of the packages that it inlines. They ship once, as .d.cts, which both module systems can import; the .d.ts of an entry re-exports them.
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { reachableDeclarations } from './packages/declarations.mjs';
 import { inlinedIn } from './packages/inlined.mjs';
-import { inRoot, packageNames, readJson } from './stages/root.mjs';
+import { inRoot, readJson } from './stages/root.mjs';
 
 /** Matches comments too, so that the imports in their examples stay as they are. */
 const commentOrImport = /\/\*.*?\*\/|((?:from |import\()['"])([^'"]+)/gs;
@@ -39,7 +39,7 @@ function declarationsOf(name) {
   ];
 }
 
-for (const name of packageNames()) {
+for (const name of process.argv.slice(2)) {
   if (!existsSync(inRoot('packages', name, '.tsbuild/src'))) continue;
   const to = inRoot('packages', name, 'dist/types');
   const files = new Map(declarationsOf(name).map(([file, text]) => [join(to, file), text]));

@@ -3,6 +3,9 @@ import vm from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
 import { reuseCompiledCode } from './jest-code-cache.mjs';
 
+if (vm.SourceTextModule === undefined)
+  throw new Error('Jest needs NODE_OPTIONS=--experimental-vm-modules. `pnpm exec jest FILE` and `npm test -- FILE` set that flag.');
+
 reuseCompiledCode();
 
 /** Jest's environment without its largest costs. */

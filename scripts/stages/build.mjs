@@ -1,9 +1,22 @@
 import { bundle } from './bundle.mjs';
 import { install } from './install.mjs';
-import { inRoot } from './root.mjs';
+import { inRoot, packageNames } from './root.mjs';
 import { node, reporterTo, stage, toStderr } from './stage.mjs';
 
-const tsc = inRoot('node_modules/typescript/bin/tsc');
+/**
+ * Checks the types of the projects and of those that they refer to.
+ * @param {string[]} projects folders, from the root
+ * @param {import('node:child_process').StdioOptions} [stdio]
+ */
+export const compile = (projects, stdio) =>
+  node([inRoot('node_modules/typescript/bin/tsc'), '-b', ...projects.map((project) => inRoot(project))], { stdio });
+
+/**
+ * Writes the declarations of compiled packages into their dist.
+ * @param {string[]} names
+ * @param {import('node:child_process').StdioOptions} [stdio]
+ */
+export const emitTypes = (names, stdio) => node([inRoot('scripts/emit-types.mjs'), ...names], { stdio });
 
 /**
  * Installs, compiles and bundles what changed.
@@ -16,9 +29,9 @@ export const build = async ({ projects = ['.'], types = false, quiet = false } =
   const stdio = quiet ? toStderr : undefined;
   const stages = [
     ['install', () => install(stdio)],
-    ['compile', () => node([tsc, '-b', ...projects.map((project) => inRoot(project))], { stdio })],
+    ['compile', () => compile(projects, stdio)],
     ['bundle', () => bundle(stdio)],
-    ...(types ? [['declarations', () => node([inRoot('scripts/emit-types.mjs')], { stdio })]] : []),
+    ...(types ? [['declarations', () => emitTypes(packageNames(), stdio)]] : []),
   ];
   for (const [title, work] of stages) {
     const code = await stage(title, work, report);

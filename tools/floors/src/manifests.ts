@@ -3,9 +3,10 @@ import type { ICruiseResult } from 'dependency-cruiser';
 
 interface Manifest {
   readonly dependencies?: Readonly<Record<string, string>>;
-  readonly scripts?: { readonly build?: string };
 }
 
+/** Its bundle contains what it imports. */
+const plugin = 'packages/cli';
 const reasonsPage = 'docs/maintainers/dependencies.md';
 
 /** `@scope/name/sub` is `@scope/name`. */
@@ -16,14 +17,14 @@ const packageNameOf = (specifier: string): string => specifier.split('/', specif
  * @param read returns a file of the repository
  */
 export function manifestProblems({ modules }: Pick<ICruiseResult, 'modules'>, folder: string, read: (file: string) => string): string[] {
-  const { dependencies = {}, scripts } = JSON.parse(read(`${folder}/package.json`)) as Manifest;
+  const { dependencies = {} } = JSON.parse(read(`${folder}/package.json`)) as Manifest;
   const listed = Object.keys(dependencies);
   const imports = modules
     .filter(({ source }) => source.startsWith(`${folder}/src/`))
     .flatMap((module) => module.dependencies)
     .filter(({ module, coreModule }) => !coreModule && !module.startsWith('.'));
   const imported = [...new Set(imports.map(({ module }) => packageNameOf(module)))];
-  const bundlesItsImports = scripts?.build?.includes('bundle-inlined') === true;
+  const bundlesItsImports = folder === plugin;
   const reasons = read(reasonsPage);
   const hasReason = (name: string): boolean => name.startsWith('@gardener-inplace/') || reasons.includes(`| \`${name}\` `);
   return [

@@ -1,0 +1,7 @@
+// The script `build` of each package: compiles and bundles the package in the current folder, and writes its declarations.
+import { basename } from 'node:path';
+import { compile, emitTypes } from './stages/build.mjs';
+import { bundle } from './stages/bundle.mjs';
+
+const name = basename(process.cwd());
+process.exitCode = (await compile([`packages/${name}`])) || (await bundle(undefined, [name])) || (await emitTypes([name]));
