@@ -1,7 +1,9 @@
-// The checks of the repository other than jest. Each expects a finished build, and answers with its exit code.
+// The static checks of the repository. Each expects a finished build, and answers with its exit code.
+import { closeSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { checkGenerated } from './generate.mjs';
+import { jestFlags } from './jest.mjs';
 import { inRoot } from './root.mjs';
-import { node } from './stage.mjs';
+import { node, stage } from './stage.mjs';
 import { shortRunFlags } from './v8-flags.mjs';
 
 /**
@@ -19,13 +21,53 @@ const program =
 
 /** @type {Readonly<Record<string, Check>>} */
 export const checks = {
-  format: { about: 'formatting, which `npx oxfmt` corrects', run: program('node_modules/oxfmt/bin/oxfmt', '--check'), isQuick: true },
-  // The check of the site lints that folder, after it has installed the types that it needs.
+  format: { about: 'formatting, which `npm run format` corrects', run: program('node_modules/oxfmt/bin/oxfmt', '--check'), isQuick: true },
+  // `site-lint` lints that folder, after it has installed the types that it needs.
   lint: { about: 'oxlint, with types', run: program('node_modules/oxlint/bin/oxlint', '--ignore-pattern', '/site/**'), isQuick: true },
+  form: { about: 'widths, links and lengths of the pages', run: program('tools/docs/dist/main.js', '--form'), isQuick: true },
+  // It takes longest, so it starts first.
   packages: { about: 'the tarballs, as a user installs and loads them', run: program('scripts/check-packages.mjs') },
+  leaks: { about: "a machine's paths, skipped tests, unfinished work", run: program('scripts/check-leaks.mjs') },
+  bundles: {
+    about: 'bundles for a browser stay under their ceilings',
+    run: (args, stdio) => node([...jestFlags, inRoot('tests/suites/dist/main.js'), 'browser', '-t', '^bundle: ', ...args], { stdio }),
+  },
+  knip: { about: 'unused files, exports and dependencies', run: program('node_modules/knip/bin/knip.js', '--no-progress') },
   generated: { about: 'generated files are up to date', run: (_args, stdio) => checkGenerated(stdio) },
   api: { about: 'no export, command, flag or configuration key is lost', run: program('tools/public-api/dist/main.js') },
   floors: { about: 'imports between packages and folders, and cycles', run: program('tools/floors/dist/main.js') },
-  knip: { about: 'unused files, exports and dependencies', run: program('node_modules/knip/bin/knip.js', '--no-progress') },
-  leaks: { about: "a machine's paths, skipped tests, unfinished work", run: program('scripts/check-leaks.mjs') },
+};
+
+/**
+ * Prints the check's output in one piece when it ends.
+ * @param {string} name
+ */
+const runAside = async (name) => {
+  const file = inRoot('.cache', `check-${name}-${process.pid}.log`);
+  const output = openSync(file, 'a');
+  const code = await stage(
+    name,
+    () => checks[name].run([], ['ignore', output, output]),
+    (line) => writeSync(output, `${line}\n`),
+  );
+  closeSync(output);
+  process.stdout.write(readFileSync(file));
+  rmSync(file);
+  return code;
+};
+
+/**
+ * Runs two checks at a time, because each uses a single core.
+ * @param {readonly string[]} names
+ * @returns {Promise<[name: string, code: number][]>}
+ */
+export const runChecks = async (names) => {
+  const waiting = [...names];
+  /** @type {[string, number][]} */
+  const codes = [];
+  const work = async () => {
+    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) codes.push([name, await runAside(name)]);
+  };
+  await Promise.all([work(), work()]);
+  return codes;
 };

@@ -1,15 +1,16 @@
 import { rehearse } from '../release/rehearse.mjs';
 import { withLogs } from '../suites/logs.mjs';
 import { verify } from '../suites/verify.mjs';
-import { build } from './build.mjs';
+import { build, compile } from './build.mjs';
 import { checks } from './checks.mjs';
 import { generate } from './generate.mjs';
+import { install } from './install.mjs';
 import { jestFlags } from './jest.mjs';
 import { packCommand } from './pack.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
 import { lintSite, prepareSite } from './site.mjs';
 import { node, reporterTo, stage } from './stage.mjs';
-import { test, testAll } from './test.mjs';
+import { test, testAll, testMatrix } from './test.mjs';
 
 /** These start clusters. If they fail, the ends of the programs' logs are printed. */
 const withClusters = ['e2e', 'interop', 'server-conformance', 'docs'];
@@ -40,13 +41,15 @@ const docs = async (args) =>
 
 const site = async (args) => (await prepareSite()) || launch('site', 'site/.tsbuild/main.js', args);
 
-const checkSite = async (args) => (await prepareSite()) || (await lintSite()) || suite('site')(args);
+const checkSite = async (args) => (await prepareSite()) || suite('site')(args);
 
 /** What `npm run check` can run. */
 const singles = {
   ...Object.fromEntries(Object.entries(checks).map(([name, { about, run }]) => [name, { about, run: afterBuild(name, run) }])),
   docs: { about: 'the form of every page, and the blocks of the manual', run: docs },
   site: { about: "the manual's site in Chromium: links, pictures, search and the interactive pages", run: checkSite },
+  'site-lint': { about: "the types and the lint of the site's own code", run: lintSite },
+  matrix: { about: 'the slow tests that run a sample in CI, with every kind of pool, state and seed', run: testMatrix },
   explore: { about: 'the invariants, in every state of small pools', run: program('explore', 'tests/explore') },
   years: { about: 'seeded years of weekly kernels, in which no alarm is answered', run: program('years', 'tests/mixed-clusters') },
   oracle: { about: "our answers against those of upstream's Go libraries", run: program('oracle', 'tests/oracle') },
@@ -81,10 +84,17 @@ const upkeep = (args) =>
     ? program('picture', 'tests/suites', { file: 'browser/picture.js' })(args.slice(1))
     : program('upkeep', 'tools/upkeep')(args);
 
+const format = async (args) => (await stage('install', install)) || launch('format', 'node_modules/oxfmt/bin/oxfmt', args);
+
+const typecheck = async () => (await stage('install', install)) || stage('compile', () => compile(['.']));
+
 export const commands = {
   start: program('start', 'examples/quickstart'),
   build: () => build({ types: true }),
   generate,
+  format,
+  lint: singles.lint.run,
+  typecheck,
   test,
   'test:all': testAll,
   check,

@@ -1,10 +1,8 @@
 // The site is outside the workspace, so that no other command installs or compiles it.
-import { build } from './build.mjs';
+import { build, compile } from './build.mjs';
 import { pnpmInstall } from './install.mjs';
 import { inRoot, workspacesIn } from './root.mjs';
 import { node, stage } from './stage.mjs';
-
-const compile = () => node([inRoot('node_modules/typescript/bin/tsc'), '-b', inRoot('site'), inRoot('site/.vitepress')]);
 
 /**
  * Builds the packages that the site documents and runs, and the program that builds the site.
@@ -13,6 +11,7 @@ const compile = () => node([inRoot('node_modules/typescript/bin/tsc'), '-b', inR
 export const prepareSite = async () =>
   (await build({ projects: ['examples/dashboard', ...workspacesIn('packages')] })) ||
   (await stage("install the site's tools", () => pnpmInstall({ cwd: inRoot('site') }))) ||
-  stage('compile the site', compile);
+  stage('compile the site', () => compile(['site', 'site/.vitepress']));
 
-export const lintSite = () => stage('lint the site', () => node([inRoot('node_modules/oxlint/bin/oxlint'), 'site']));
+export const lintSite = async () =>
+  (await prepareSite()) || stage('lint the site', () => node([inRoot('node_modules/oxlint/bin/oxlint'), 'site']));

@@ -1,9 +1,11 @@
 // `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that one run shows all there is to mend.
-import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { closingLine } from '../suites/verdict.mjs';
 import { build } from './build.mjs';
-import { checks } from './checks.mjs';
+import { checks, runChecks } from './checks.mjs';
 import { jest } from './jest.mjs';
-import { inRoot } from './root.mjs';
+import { inRoot, workspacesIn } from './root.mjs';
 import { stage } from './stage.mjs';
 
 const quickChecks = Object.keys(checks).filter((name) => checks[name].isQuick);
@@ -19,74 +21,72 @@ const leftOutOfQuick = [
 ];
 
 /**
- * Runs checks one after the other while jest runs, because each uses a single core.
- * @returns {[string, () => Promise<number>][]} for each, a stage that prints its output in one piece
- */
-const startBesideJest = (names) => {
-  let previous = Promise.resolve(0);
-  return names.map((name) => {
-    const file = inRoot('.cache', `check-${name}-${process.pid}.log`);
-    const output = openSync(file, 'w');
-    const ended = previous.then(() => checks[name].run([], ['ignore', output, output]));
-    previous = ended;
-    const report = async () => {
-      const code = await ended;
-      closeSync(output);
-      process.stdout.write(readFileSync(file));
-      rmSync(file);
-      return code;
-    };
-    return [name, report];
-  });
-};
-
-/**
- * The last line counts tests; a check other than jest that fails adds one failure.
- * @param {{ names: string[], jestArgs: string[], level?: 'quick' | 'slow', notes?: string[] }} plan without a level, jest has all files
+ * The checks report before jest starts. The last line counts them and the tests.
+ * @param {{ names?: string[], jestArgs?: string[], level?: 'quick' | 'slow', notes?: string[] }} plan without arguments, jest does not run;
+ *   without a level, it has all files
  * @returns {Promise<number>} the exit code of the first stage that failed
  */
-const runTests = async ({ names, jestArgs, level, notes = [] }) => {
-  const tests = { passed: 0, failed: 0, skipped: 0 };
+const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {
+  const built = await build({ types: true });
+  const codes = built === 0 ? await runChecks(names) : [['build', built]];
+  const failed = codes.filter(([, code]) => code !== 0).length;
+  const counts = { passed: codes.length - failed, failed, skipped: 0 };
   const jestStage = async () => {
-    const { code, ...counts } = await jest(jestArgs, { level });
-    Object.assign(tests, counts);
+    const { code, ...tests } = await jest(jestArgs, { level });
+    for (const result of Object.keys(counts)) counts[result] += tests[result];
     return code;
   };
-  const built = await build({ types: true });
-  const codes = [['build', built]];
-  const runAll = async (stages) => {
-    for (const [title, work] of stages) codes.push([title, await stage(title, work)]);
-  };
-  if (built === 0) {
-    await runAll(quickChecks.filter((name) => names.includes(name)).map((name) => [name, () => checks[name].run([])]));
-    await runAll([['jest', jestStage], ...startBesideJest(otherChecks.filter((name) => names.includes(name)))]);
-  }
+  if (built === 0 && jestArgs !== undefined) codes.push(['jest', await stage('jest', jestStage)]);
 
   const failures = codes.filter(([, code]) => code !== 0);
-  const others = failures.filter(([title]) => title !== 'jest').length;
-  if (tests.skipped > 0 && jestArgs.length === 0) console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
+  if (counts.skipped > 0 && jestArgs?.length === 0) console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
   for (const note of built === 0 ? notes : []) console.log(note);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
-  console.log(`${tests.passed} passed, ${tests.failed + others} failed, ${tests.skipped} skipped`);
+  console.log(closingLine(counts));
   return failures[0]?.[1] ?? 0;
 };
 
 /** @param {string[]} args for jest. With any, only jest runs, and it also finds the slow files. */
 export const test = (args) =>
-  runTests(args.length > 0 ? { names: [], jestArgs: args } : { names: quickChecks, jestArgs: [], level: 'quick', notes: leftOutOfQuick });
+  runTests(args.length > 0 ? { jestArgs: args } : { names: quickChecks, jestArgs: [], level: 'quick', notes: leftOutOfQuick });
 
-const usage = `Usage: npm run test:all [-- --rest]
+/** The test files and their helpers that read the variable. */
+const samplingFiles = () =>
+  ['packages', 'tests']
+    .flatMap(workspacesIn)
+    .map((folder) => inRoot(folder, 'test'))
+    .filter((folder) => existsSync(folder))
+    .flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => join(folder, file)))
+    .filter((file) => file.endsWith('.ts') && readFileSync(file, 'utf8').includes("process.env['FULL_MATRIX']"));
 
-Runs every test of jest, and the checks ${Object.keys(checks).join(', ')}.
-  --rest  run only what npm test leaves out`;
+/**
+ * Runs in full the test files that otherwise run a sample.
+ * @param {string[]} args for jest
+ */
+export const testMatrix = (args) => {
+  process.env.FULL_MATRIX = '1';
+  return runTests({ jestArgs: [...args, '--findRelatedTests', ...samplingFiles()] });
+};
+
+/** @type {Readonly<Record<string, Parameters<typeof runTests>[0]>>} */
+const plans = {
+  '': { names: Object.keys(checks), jestArgs: [], notes: [realPrograms] },
+  '--checks': { names: otherChecks },
+  '--slow': { jestArgs: [], level: 'slow' },
+  '--rest': { names: otherChecks, jestArgs: [], level: 'slow' },
+};
+
+const usage = `Usage: npm run test:all [-- --checks | --slow | --rest]
+
+Runs the checks ${Object.keys(checks).join(', ')}, and then every test of jest.
+  --checks  run only the checks that npm test leaves out
+  --slow    run only the slow tests
+  --rest    run both of these`;
 
 /** @param {string[]} args */
 export const testAll = async (args) => {
-  const other = args.find((arg) => arg !== '--rest');
-  if (other !== undefined) {
-    console.log(other === '--help' ? usage : `Unknown argument "${other}".\n${usage}`);
-    return other === '--help' ? 0 : 1;
-  }
-  if (args.includes('--rest')) return runTests({ names: otherChecks, jestArgs: [], level: 'slow' });
-  return runTests({ names: Object.keys(checks), jestArgs: [], notes: [realPrograms] });
+  const asked = args.join(' ');
+  if (Object.hasOwn(plans, asked)) return runTests(plans[asked]);
+  console.log(asked === '--help' ? usage : `Unknown argument "${asked}".\n${usage}`);
+  return asked === '--help' ? 0 : 1;
 };

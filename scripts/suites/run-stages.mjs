@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { formatDuration, since } from '../stages/duration.mjs';
 import { runCommand } from './command.mjs';
 import { lastLines, logEnds, logsHome, logsVariable } from './logs.mjs';
+import { slowestFiles, timedFiles } from './slowest-files.mjs';
 import { closingLine, judge } from './verdict.mjs';
 
 /**
@@ -23,8 +24,10 @@ import { closingLine, judge } from './verdict.mjs';
  * @property {AbortSignal} [signal] ends the running stage and starts no other; the run then fails
  * @property {string} [logs] a new folder for the logs of failed stages
  * @property {number} [graceSeconds]
+ * @property {(failed: readonly string[]) => string[]} [notes] gets the titles of the failed stages; its lines end the summary
  *
- * @typedef {import('./verdict.mjs').Verdict & { title: string, took: string, details: string[] }} Outcome
+ * @typedef {import('./verdict.mjs').Verdict & { title: string, took: string, details: string[], files: TimedFile[] }} Outcome
+ * @typedef {import('./slowest-files.mjs').TimedFile} TimedFile
  */
 
 /**
@@ -79,7 +82,7 @@ const runStage = async ({ title, command, minutes, needs }, { maySkip, provide, 
   const end = await runCommand(command.split(/ +/), { seconds, graceSeconds, env, onOutput, signal });
   const verdict = judge(end, output, { seconds, missing: (maySkip && missing) || undefined, skipsUpstream: needs === 'upstream' });
   /** @type {Outcome} */
-  const outcome = { ...verdict, title, took: since(begun), details: [] };
+  const outcome = { ...verdict, title, took: since(begun), details: [], files: timedFiles(output) };
   if (verdict.result === 'FAILED') {
     // The stage, or another of the same title, may have removed the folder.
     mkdirSync(folder, { recursive: true });
@@ -111,8 +114,9 @@ const startInBackground = (stage, options) => {
 /**
  * @param {readonly Outcome[]} outcomes
  * @param {number} begun
+ * @param {readonly string[]} notes
  */
-const summaryOf = (outcomes, begun) => {
+const summaryOf = (outcomes, begun, notes) => {
   const stages = { passed: 0, FAILED: 0, SKIPPED: 0 };
   const checks = { passed: 0, failed: 0, skipped: 0 };
   for (const { result, counts } of outcomes) {
@@ -123,15 +127,17 @@ const summaryOf = (outcomes, begun) => {
   }
   return [
     ...outcomes.flatMap(({ details }) => details),
+    ...slowestFiles(outcomes.flatMap(({ files }) => files)),
     '\n#### summary',
     ...outcomes.map((outcome) => `${outcome.title.padEnd(20)}${outcome.took.padStart(12)}  ${resultOf(outcome)}`),
     `stages: ${closingLine({ passed: stages.passed, failed: stages.FAILED, skipped: stages.SKIPPED })}, in ${since(begun)}`,
+    ...notes,
     closingLine(checks),
   ];
 };
 
 /**
- * Ends with the logs of the failed stages, each stage's time, and the sum of their closing lines.
+ * Ends with the logs of the failed stages, the slowest test files, each stage's time, and the sum of their closing lines.
  * @param {readonly Stage[]} stages
  * @param {RunOptions} given
  * @returns {Promise<number>} the exit code
@@ -144,11 +150,19 @@ export const runStages = async (stages, given) => {
     write: (text) => void process.stdout.write(text),
     logs: join(logsHome, `run-${process.pid}`),
     graceSeconds: 15,
+    notes: () => [],
     ...given,
     signal: given.signal ?? interruption(),
   };
   /** @type {Omit<Outcome, 'title'>} */
-  const interrupted = { result: 'FAILED', reason: 'interrupted', took: '', counts: { passed: 0, failed: 1, skipped: 0 }, details: [] };
+  const interrupted = {
+    result: 'FAILED',
+    reason: 'interrupted',
+    took: '',
+    counts: { passed: 0, failed: 1, skipped: 0 },
+    details: [],
+    files: [],
+  };
   /** @type {Outcome[]} */
   const outcomes = [];
   options.write(`#### plan: ${stages.map(({ title }) => title).join(', ')}\n`);
@@ -159,8 +173,9 @@ export const runStages = async (stages, given) => {
     else outcomes.push(await runStage(stage, options));
   }
   for (const follow of background) outcomes.push(await follow());
-  options.write(`${summaryOf(outcomes, begun).join('\n')}\n`);
-  if (outcomes.some(({ result }) => result === 'FAILED')) return 1;
+  const failed = outcomes.filter(({ result }) => result === 'FAILED').map(({ title }) => title);
+  options.write(`${summaryOf(outcomes, begun, options.notes(failed)).join('\n')}\n`);
+  if (failed.length > 0) return 1;
   rmSync(options.logs, { recursive: true, force: true });
   return 0;
 };

@@ -93,6 +93,11 @@ export const suites = [
     builds: [controlPlane],
   },
   {
+    name: 'matrix',
+    after: '`drivers/` or `core/` of `rollout`, `controller`, stored data',
+    command: 'npm run check -- matrix',
+  },
+  {
     name: 'explore',
     after: '`node-state`, `rollout`',
     command: 'npm run check -- explore',

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { parseStages } from '../suites/ci-stages.mjs';
+import { chooseStages, closingNotes, parseStages } from '../suites/ci-stages.mjs';
 import { suites } from '../suites/suites.mjs';
 import { readArguments } from '../suites/verify.mjs';
 
@@ -31,6 +31,45 @@ describe('the table of .ci/run', () => {
     const exitCode = (input: string) => spawnSync(process.execPath, [join(import.meta.dirname, '../suites/ci.mjs')], { input }).status;
     expect([exitCode('own test | 1 | | true'), exitCode('')]).toEqual([0, 1]);
   });
+});
+
+describe('the arguments of .ci/run', () => {
+  const table = 'npm test | 1 | | true\nbeside Gardener | 1 | | false\nsite | 1 | | true';
+  const all = parseStages(table);
+  const run = (...args: string[]) =>
+    spawnSync(process.execPath, [join(import.meta.dirname, '../suites/ci.mjs'), ...args], { input: table, encoding: 'utf8' });
+
+  it.each([
+    [[], ['npm test', 'beside Gardener', 'site']],
+    [['beside Gardener'], ['beside Gardener']],
+    [
+      ['site', 'beside-gardener', 'site'],
+      ['beside Gardener', 'site'],
+    ],
+  ])('%j choose %j', (words, titles) => {
+    expect(chooseStages(all, words).map(({ title }) => title)).toEqual(titles);
+  });
+
+  it.each(['sites', 'beside', '', '--all'])('are refused with %j among them, before anything runs', (word) => {
+    expect(run('npm-test', word)).toMatchObject({
+      status: 1,
+      stdout: '',
+      stderr: expect.stringMatching(new RegExp(`^Unknown stage "${word}"[^]*\n  beside-gardener +false\n`)),
+    });
+  });
+
+  it('make a run that says what it left out', () => {
+    const ending = 'This run was PARTIAL. It left out: beside-gardener\n2 passed, 0 failed, 0 skipped\n';
+    expect(run('npm-test', 'site')).toMatchObject({ status: 0, stdout: expect.stringContaining(ending) });
+  });
+
+  it('are named at the end of a failed run', () => {
+    expect(closingNotes(all, all, ['npm test', 'beside Gardener'])).toEqual([
+      'Repeat the failed stages with: .ci/run npm-test beside-gardener',
+    ]);
+  });
+
+  it('are not mentioned by a whole run that passed', () => expect(closingNotes(all, all, [])).toEqual([]));
 });
 
 describe('verify', () => {

@@ -125,6 +125,27 @@ describe('a skipped check', () => {
   });
 });
 
+describe('the summary', () => {
+  it('lists the 20 slowest test files of all stages', async () => {
+    const { output } = await run([
+      stage('for n in $(seq 11 40); do echo "PASS cli cli/$n.test.ts ($n.2 s)"; done; echo "PASS cli cli/quick.test.ts"'),
+      stage('for n in 1 2; do echo "FAIL api api/long.test.ts (125.1 s)"; done'),
+    ]);
+    const rows = /#### slowest test files\n([^]*?)\n\n/
+      .exec(output)?.[1]
+      ?.split(/\n/)
+      .map((row) => row.trim());
+    expect(rows).toHaveLength(20);
+    expect([rows?.[0], rows?.[1], rows?.[19]]).toEqual(['2 min 5 s  api/long.test.ts', '40 s  cli/40.test.ts', '22 s  cli/22.test.ts']);
+  });
+
+  it('ends with the notes on the failed stages, and then the counts', async () => {
+    const stages = [stage('exit 1', { title: 'a' }), stage(passing, { title: 'b' }), stage('exit 1', { title: 'c' })];
+    const { output } = await run(stages, { notes: (failed) => [`again: ${failed.join(' ')}`] });
+    expect(output).toMatch(/\nagain: a c\n2 passed, 2 failed, 0 skipped\n$/);
+  });
+});
+
 describe('logs', () => {
   const logging = 'mkdir "$GARDENER_INPLACE_LOGS/cluster"; seq 100 >"$GARDENER_INPLACE_LOGS/cluster/etcd.log"; echo "last words"';
 

@@ -1,9 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, normalize, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { isRunnable } from './blocks.js';
+import { pagesIn } from './find-pages.js';
 import { formProblems } from './form.js';
 import { isManual, type Page, parsePage } from './page.js';
 import { needsPromtool, providePromtool } from './promtool.js';
@@ -14,14 +14,6 @@ const root = join(import.meta.dirname, '../../..');
 const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const count = { passed: 0, failed: 0, skipped: 0 };
-
-function readPages(): Page[] {
-  const listed = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'], { cwd: root, encoding: 'utf8' });
-  return listed
-    .split('\n')
-    .filter((path) => path !== '' && exists(path) && !path.startsWith('.changeset/') && !path.endsWith('CHANGELOG.md'))
-    .map((path) => parsePage(path, read(path)));
-}
 
 /** A page that a program prints has no room for hidden setup, so that is kept in a page of its own. */
 function withSetup(page: Page, all: readonly Page[]): Page {
@@ -96,7 +88,7 @@ if (![undefined, 'real-cluster', 'no-real-cluster'].includes(values.only)) {
   console.error(`--only takes real-cluster or no-real-cluster, not "${values.only}"`);
   process.exit(1);
 }
-const pages = readPages();
+const pages = pagesIn(root).map((path) => parsePage(path, read(path)));
 const prefixes = positionals.map(normalize);
 const isChosen = (text: string): boolean => prefixes.length === 0 || prefixes.some((prefix) => text.startsWith(prefix));
 const unknown = prefixes.filter((prefix) => !pages.some(({ path }) => path.startsWith(prefix)));
