@@ -89,3 +89,26 @@ it.each([
   expect(condition.reason).toBe(reason);
   expect(condition.message?.includes('no space left')).toBe(phase === 'Failed');
 });
+
+describe('a merge of conditions', () => {
+  const untimed: Condition = { type: 'InPlaceUpdate', status: 'True', reason: 'UpdateFailed' };
+  const old = { ...untimed, lastTransitionTime: 'old' };
+  const wanted = { ...untimed, lastTransitionTime: 'new', message: 'no space left' };
+
+  it.each([
+    ['takes the new message with the old time', old, wanted, { ...wanted, lastTransitionTime: 'old' }],
+    ['takes the new time if the existing condition has none', untimed, wanted, wanted],
+    ['takes the first condition as it is', undefined, wanted, wanted],
+    ['ignores a condition without a status', old, { ...wanted, status: '' }, old],
+  ])('%s', (_, existing, given, merged) => {
+    expect(mergeCondition(existing, given)).toEqual(merged);
+  });
+});
+
+it.each([
+  ['a finished drain gives way to a result', { [candidate]: '', [selected]: '', [result]: 'failed' }, 'DrainSuccessful', 'UpdateFailed'],
+  ['a candidate that waits keeps its reason', { [candidate]: '' }, 'CandidateForUpdate', 'CandidateForUpdate'],
+  ['a running drain keeps its reason', { [candidate]: '' }, 'SelectedForUpdate', 'SelectedForUpdate'],
+])('%s, and gets the message of its reason', (_, labels, existing, reason) => {
+  expect(conditionOf(node(labels, existing))).toMatchObject({ reason, message: expect.stringMatching(/^Node /) });
+});

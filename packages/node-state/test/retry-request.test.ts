@@ -49,3 +49,33 @@ describe('a ReadyForUpdate condition that a person has appended', () => {
     expect(JSON.stringify(patch ?? '').includes('"$patch":"delete"')).toBe(reasons.length === 1);
   });
 });
+
+describe('the order that an agent sees', () => {
+  const fromManual = { ...request, message: 'Retrying failed in-place update' };
+
+  it.each<[string, readonly Condition[], string | undefined]>([
+    ['is absent without a condition', [], undefined],
+    ['is the first for an ordinary ready mark', [request], 'unclaimed'],
+    ["is a retry if the only condition has the manual's message", [fromManual], 'unclaimed retry 1'],
+    ['is a retry after a failure', [failure, request], 'unclaimed retry 1'],
+    ['is new with each request', [failure, request, request], 'unclaimed retry 2'],
+    ['does not count the first of several ready marks', [request, request], 'unclaimed retry 1'],
+    ['is absent after two failures without a request', [failure, failure], undefined],
+  ])('%s', (_, conditions, order) => {
+    expect(readiness(node(conditions)).claim).toBe(order);
+  });
+
+  it('leaves the failure as the reason if there is no request', () => {
+    expect(decodeNode(node([failure, reported('DrainSuccessful')])).marks.reason).toBe('UpdateFailed');
+  });
+});
+
+it.each<[string, readonly Condition[], Effect, readonly string[]]>([
+  ['goes when the next update begins', [reported('UpdateSuccessful'), request], 'start over', ['CandidateForUpdate']],
+  ['goes although the reason stays', [reported('CandidateForUpdate'), request], 'close gate', ['CandidateForUpdate']],
+  ['stays if no condition is written', [failure, request], 'remove selected', ['UpdateFailed', 'ReadyForUpdate']],
+])('an old request %s', (_, conditions, effect, reasons) => {
+  const given = node(conditions);
+  const patch = encodeEffects(given, [effect], { vocabulary: 'shipped', now, owner: 'gardener-inplace' })!;
+  expect(patched(given, patch).status?.conditions?.map(({ reason }) => reason)).toEqual(reasons);
+});
