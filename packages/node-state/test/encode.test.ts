@@ -1,9 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Node } from '@gardener-inplace/api';
-import { decodeNode, transitionFor, transitions } from '../src/index.js';
+import { marks, type Node } from '@gardener-inplace/api';
+import { decodeNode, type Effect, transitionFor, transitions } from '../src/index.js';
 import { encodeEffects, type EncodeContext } from '../src/marks.js';
 import { readiness, resultPatch } from '../src/agent.js';
+import * as internal from '../src/internal.js';
 import { patched } from './api-server.js';
+import { has, nodeWith, type Part, softTaint, today } from './nodes.js';
 
 const now = '2026-11-30T12:00:00Z';
 const claim = { target: 'h2', since: now };
@@ -132,5 +134,176 @@ describe('the transition table', () => {
     ['Failed', 'move-seen'],
   ] as const)('knows no way from %s on %s', (from, on) => {
     expect(transitionFor(from, on, 'orchestrator')).toBeUndefined();
+  });
+});
+
+it.each([
+  ['orchestrator', 'Draining'],
+  ['machine-controller-manager', 'Selected'],
+  ['user', undefined],
+] as const)('the actor decides where a slot leads: for %s to %s', (by, to) => {
+  expect(transitionFor('Candidate', 'slot-granted', by)?.to).toBe(to);
+});
+
+const later = today('13:00:00');
+const shipped = { vocabulary: 'shipped', now: later, owner: 'us' } as const;
+const gep = { vocabulary: 'gep' } as const;
+const present = (...keys: readonly string[]): readonly Part[] => keys.map((key) => has.annotation(key, '1'));
+const removed = (...keys: readonly string[]) => Object.fromEntries(keys.map((key) => [key, null]));
+
+describe('the labels and annotations of an effect', () => {
+  const { autoscalerScaleDownDisabled: disabled, autoscalerScaleDownDisabledByUs: disabledByUs } = marks;
+  const ofClaim = [marks.target, marks.selectedSince, marks.rejectedResults, marks.taintsBefore, marks.drain, marks.reboot];
+  const ofReadyMark = [marks.readyFor, marks.readySince];
+  const ofResult = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
+  const ofWaiting = [marks.selectedFor, marks.drainRefused, marks.waitingSince];
+  const readyLabels = [marks.readyForUpdate, marks.readyToUpdate];
+  const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFailed];
+  const allLabels = [marks.candidate, marks.selected, ...readyLabels, ...resultLabels];
+  const allAnnotations = [...ofClaim, ...ofReadyMark, ...ofResult, ...ofWaiting];
+  const everything = [...allLabels.map((key) => has.label(key)), ...present(...allAnnotations)];
+  const rejectedOnce = [has.claim, has.annotation(marks.rejectedResults, '1')];
+  const claimOf = (target: string) => ({ claim: { target, since: later } });
+
+  it.each<[Effect, string, readonly Part[], Partial<EncodeContext>, object | undefined, object | undefined]>([
+    ['protect from autoscaler', 'saves no value if there was none', [], {}, undefined, { [disabled]: 'true', [disabledByUs]: 'true' }],
+    ['release autoscaler', 'removes both annotations', present(disabled, disabledByUs), {}, undefined, removed(disabled, disabledByUs)],
+    ['remove selected', 'also removes the name of the pool', everything, {}, removed(marks.selected), removed(marks.selectedFor)],
+    [
+      'claim',
+      'notes that there were no taints',
+      [],
+      claimOf('v2'),
+      undefined,
+      { [marks.target]: 'v2', [marks.selectedSince]: later, [marks.taintsBefore]: '' },
+    ],
+    [
+      'claim',
+      'keeps the count of rejections for the same target',
+      rejectedOnce,
+      claimOf('v2'),
+      undefined,
+      { [marks.selectedSince]: later },
+    ],
+    [
+      'claim',
+      'resets that count for a new target',
+      rejectedOnce,
+      claimOf('v3'),
+      undefined,
+      { [marks.target]: 'v3', [marks.selectedSince]: later, [marks.rejectedResults]: null },
+    ],
+    ['count rejection', 'adds one', rejectedOnce, {}, undefined, { [marks.rejectedResults]: '2' }],
+    ['drop claim', 'removes all that belongs to it', everything, {}, undefined, removed(...ofClaim, ...ofReadyMark)],
+    ['remove result', 'knows both vocabularies', everything, {}, removed(...resultLabels), removed(...ofResult)],
+    ['close gate', 'removes both spellings', everything, {}, removed(...readyLabels), removed(...ofReadyMark)],
+    ['start over', 'removes the selection', everything, {}, removed(...readyLabels, marks.selected), removed(...ofReadyMark)],
+    [
+      'start over',
+      'keeps the selection on request',
+      everything,
+      { keepsSelection: true },
+      removed(...readyLabels),
+      removed(...ofReadyMark),
+    ],
+    ['clear marks', 'removes all of them', everything, {}, removed(...allLabels), removed(...allAnnotations)],
+    [
+      'add ready',
+      'names no claim if there is none, and ends an old question about a reboot',
+      present(marks.reboot),
+      gep,
+      { [marks.readyForUpdate]: 'true' },
+      { [marks.readySince]: later, [marks.reboot]: null },
+    ],
+    ['add success', 'is only a label in gep', [], gep, { [marks.updateSuccessful]: 'true' }, undefined],
+    ['add failure', 'in gep', [], { ...gep, message: 'late' }, { [marks.updateFailed]: 'true' }, { [marks.updateFailureMessage]: 'late' }],
+    ['add failure', 'as shipped', [], { message: 'late' }, { [marks.updateResult]: 'failed' }, { [marks.updateFailedReason]: 'late' }],
+    [
+      'remember refusal',
+      'has the time and a general reason, and drops the note of the drain',
+      present(marks.drain),
+      {},
+      undefined,
+      { [marks.drainRefused]: '2026-11-30T13:00:00Z its pods could not leave in time', [marks.drain]: null },
+    ],
+  ])('"%s" %s', (effect, _, parts, options, labels, annotations) => {
+    expect(encodeEffects(nodeWith(...parts), [effect], { ...shipped, ...options })).toStrictEqual({
+      subresource: undefined,
+      body: { metadata: { ...(labels && { labels }), ...(annotations && { annotations }) } },
+    });
+  });
+
+  it.each<[Effect, string, Node]>([
+    ['claim', 'without a claim to write', nodeWith()],
+    ['remember update', 'without a claim', nodeWith()],
+    ['release autoscaler', "on a user's own annotation", nodeWith(has.annotation(disabled, 'true'))],
+    ['release autoscaler', 'on a node without metadata', {}],
+    ['written by its actor', 'on any node', nodeWith(...everything)],
+    ['start over', 'on a node that waits', nodeWith(has.condition('CandidateForUpdate'))],
+    ['start over', 'after an earlier success', nodeWith(has.condition('UpdateSuccessful'))],
+    ['close gate', 'on the condition of a drain', nodeWith(has.condition('DrainSuccessful'))],
+    ['add success', 'a second time', nodeWith(has.success, has.condition('UpdateSuccessful'))],
+  ])('"%s" writes nothing %s', (effect, _, node) => {
+    expect(encodeEffects(node, [effect], shipped)).toBeUndefined();
+  });
+
+  it.each<[Effect | internal.TaintEffect, object]>([
+    ['ask before reboot', { [marks.reboot]: 'ask' }],
+    ['join queue', { [marks.waitingSince]: later }],
+    ['disown exclusion', { [marks.excludedByUs]: null }],
+    ['remember refusal', { [marks.drainRefused]: '2026-11-30T13:00:00Z no room', [marks.drain]: '{"obstacle":{"pod":"shop/db-0"}}' }],
+  ])('"%s" of a planner writes %j', (effect, annotations) => {
+    const node = nodeWith(...present(marks.excludedByUs));
+    const values = { ...shipped, message: 'no room', obstacle: { pod: 'shop/db-0' } };
+    expect(internal.encodeEffects(node, internal.readMarks(node), [effect], values)?.body).toEqual({ metadata: { annotations } });
+  });
+
+  it('can be written to a node without metadata', () => {
+    expect(encodeEffects({}, ['protect from autoscaler'], shipped)?.body).toEqual({
+      metadata: { annotations: { [disabled]: 'true', [disabledByUs]: 'true' } },
+    });
+  });
+
+  it('need a vocabulary and an owner', () => {
+    expect(() => encodeEffects(bare, [], { now } as never)).toThrow('encodeEffects: the options "vocabulary", "owner" are required');
+  });
+});
+
+describe('the condition that replaces ReadyForUpdate', () => {
+  const ready = has.condition('ReadyForUpdate');
+  const failed = [has.failure, has.annotation(marks.updateFailedReason, 'no space left')];
+  const waiting = ['CandidateForUpdate', 'Node is a candidate for in-place update'] as const;
+  const successful = ['UpdateSuccessful', 'Node in-place update successful'] as const;
+  const late = ['UpdateFailed', 'Node in-place update failed: late'] as const;
+
+  it.each<[string, readonly Part[], readonly Effect[], Partial<EncodeContext>, readonly [string, string]]>([
+    ['waits if there is no result', [], ['close gate'], {}, waiting],
+    ['shows a success', [has.success], ['close gate'], {}, successful],
+    ['shows a failure with its message', failed, ['close gate'], {}, ['UpdateFailed', 'Node in-place update failed: no space left']],
+    ['shows a failure of the same patch', [has.success], ['remove result', 'add failure', 'close gate'], {}, late],
+    ['shows a failure of the same patch in gep', [has.success], ['remove result', 'add failure', 'close gate'], gep, late],
+    ['waits if the same patch removes the result', failed, ['remove result', 'close gate'], {}, waiting],
+    ['waits when the node starts over', failed, ['start over'], {}, waiting],
+    ['shows the success of an orchestrator', [], ['add success'], {}, successful],
+  ])('%s', (_, parts, effects, options, [reason, message]) => {
+    expect(encodeEffects(nodeWith(ready, ...parts), effects, { ...shipped, message: 'late', ...options })).toMatchObject({
+      subresource: 'status',
+      body: { status: { conditions: [{ type: 'InPlaceUpdate', status: 'True', reason, message, lastTransitionTime: later }] } },
+    });
+  });
+
+  it.each<[string, readonly Part[], readonly Effect[], object | undefined]>([
+    ['goes alone if the cordon has yet to go', [has.cordonOf('us')], ['close gate', 'clear marks', 'uncordon'], undefined],
+    ['goes alone if a taint has yet to go', [has.taints(softTaint)], ['close gate', 'clear marks'], undefined],
+    ['goes with the other marks if the spec stays', [], ['close gate', 'clear marks', 'uncordon'], removed(marks.candidate)],
+    ['goes with the other marks if the node starts over', [has.taints(softTaint)], ['start over', 'clear marks'], removed(marks.candidate)],
+  ])('%s', (_, parts, effects, labels) => {
+    const { metadata, status } = encodeEffects(nodeWith(ready, has.candidate, ...parts), effects, shipped)!.body as Node;
+    expect([status?.conditions?.[0]?.reason, metadata?.labels]).toEqual(['CandidateForUpdate', labels]);
+  });
+
+  it('goes with the owner of a cordon that is there already', () => {
+    const { metadata } = encodeEffects(nodeWith(ready, has.candidate, has.cordon), ['cordon', 'start over'], shipped)!.body as Node;
+    expect(metadata).toEqual({ annotations: { [marks.cordonOwner]: 'us' } });
   });
 });
