@@ -89,6 +89,16 @@ describe('an import', () => {
     },
   );
 
+  it.each([
+    [[{ upstream: 'images.example' }], [expect.stringMatching(/a.toml: plugins.io.containerd.cri.v1.images.registry.config_path would/)]],
+    [[], []],
+  ])('that moves the folder of the registries is reported only if the pool has some: %j', async (registries, problems) => {
+    const files = { [toml]: 'version = 3', [dropIn]: `version = 3\n${images}.registry.config_path = "/etc/other"` };
+    const { memory, reported } = nodeWith('2.2.0', withContainerd({ registries }), files);
+    await settle(memory);
+    expect([...new Set(reported)]).toEqual(problems);
+  });
+
   it('is also found if the config does not have it', async () => {
     const { memory, reported } = nodeWith('1.7.0', withContainerd(), { [dropIn]: unrelated });
     await settle(memory);

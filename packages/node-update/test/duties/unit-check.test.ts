@@ -17,6 +17,8 @@ it.each([
   ['inactive TriggeredBy=a.timer', true, undefined, 'AllUnitsHealthy'],
   ['activating StateChangeTimestampMonotonic=301000000', true, 'activating', 'ProgressingUnits'],
   ['activating StateChangeTimestampMonotonic=300000000', true, 'activating for more than 5 minutes', 'UnhealthyUnits'],
+  ['deactivating StateChangeTimestampMonotonic=301000000', true, 'deactivating', 'ProgressingUnits'],
+  ['deactivating StateChangeTimestampMonotonic=300000000', false, 'deactivating for more than 5 minutes', 'UnhealthyUnits'],
   ['activating SubState=auto-restart Result=success', true, undefined, 'AllUnitsHealthy'],
   ['activating SubState=auto-restart Result=exit-code', true, 'failed (exit-code) and waits for its restart', 'ProgressingUnits'],
 ])('a unit that is %s, should run: %s', (properties, shouldRun, detail, reason) => {

@@ -79,6 +79,25 @@ describe('the shared last applied config', () => {
     expect(textOf(memory, '/etc/x')).toBe('x');
   });
 
+  it('counts once this release has been idle on the node, even if gardener-node-agent stopped before it annotated the Node', async () => {
+    const memory = await settledNode();
+    await asEarlierRelease(memory, config());
+    await settle(memory);
+    await originalApplies(memory, config(minor));
+    annotate(memory, { [marks.appliedChecksum]: checksumOf(config()) });
+    await apply(memory, plainChange);
+    expect(textOf(memory, '/etc/x')).toBe('x');
+  });
+
+  it('is no reason for an idle agent to write its journal again', async () => {
+    const memory = await settledNode();
+    // The agent indents what it writes, so any write would show.
+    const journal = JSON.stringify(JSON.parse(textOf(memory, paths.journal) ?? ''));
+    await memory.ports.files.write(paths.journal, journal, 0o600);
+    await settle(memory);
+    expect(textOf(memory, paths.journal)).toBe(journal);
+  });
+
   it('makes a config that this agent applied long ago a change again', async () => {
     const memory = await settledNode();
     await originalApplies(memory, config({ kubelet: '1.31.2' }));
