@@ -65,3 +65,9 @@ it('a mirror pod that is missing for a moment does not make two members of three
   members('pod', first, second)(pool);
   expect([pool.after(0), needOf(pool)]).toEqual([0, undefined]);
 });
+
+it.each(['pod', 'condition'] as const)('neither of two members starts if they lack the role etcd, and show etcd by a %s', (sign) => {
+  const pool = kinds.InPlacePool({}, 2);
+  members(sign, first, second)(pool);
+  expect([pool.after(0), needOf(pool)]).toEqual([0, 'TWO_ETCD_MEMBERS']);
+});
