@@ -57,7 +57,7 @@ const samplingFiles = () =>
     .map((folder) => inRoot(folder, 'test'))
     .filter((folder) => existsSync(folder))
     .flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => join(folder, file)))
-    .filter((file) => file.endsWith('.ts') && readFileSync(file, 'utf8').includes("process.env['FULL_MATRIX']"));
+    .filter((file) => file.endsWith('.ts') && readFileSync(file, 'utf8').includes('FULL_MATRIX'));
 
 /**
  * Runs in full the test files that otherwise run a sample.

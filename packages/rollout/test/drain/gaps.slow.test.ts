@@ -1,5 +1,5 @@
 import { marks } from '@gardener-inplace/api';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect } from '@jest/globals';
 import type { EvictionAnswer, PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { first, podOf, type Rollout } from '../stories/world.js';

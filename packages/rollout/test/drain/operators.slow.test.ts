@@ -1,5 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { first, podOf, type Rollout, second } from '../stories/world.js';

@@ -7,6 +7,8 @@ it('a case runs for the InPlacePool and one other kind, or for all in the full m
   expect([kinds.includes('InPlacePool'), kinds.length]).toEqual([true, isFullMatrix ? 7 : 2]);
 });
 
-it('a table of six rows runs for every kind', () => {
-  expect(new Set([0, 1, 2, 3, 4, 5].flatMap((row) => sampledKinds(every, 'a canary soaks', row)))).toEqual(new Set(every));
+it('six cases in a row run for every kind', () => {
+  const rows = [0, 1, 2].flatMap((row) => sampledKinds(every, 'a table', row));
+  const single = ['one', 'two', 'three'].flatMap((title) => sampledKinds(every, title));
+  expect(new Set([...rows, ...single])).toEqual(new Set(every));
 });

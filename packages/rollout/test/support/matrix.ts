@@ -9,13 +9,19 @@ export const isFullMatrix = process.env['FULL_MATRIX'] === '1';
 /** Jest's `it`, for the cases that one kind gets. */
 type Cases = ((title: string, body: () => unknown) => void) & Pick<typeof it, 'each'>;
 
-const numberOf = (title: string): number => Buffer.from(title).reduce((sum, byte) => (sum * 31 + byte) % 1_000_003, 0);
+/** The cases of this test file, in the order in which it declares them. */
+const turns = new Map<string, number>();
 
-/** The title decides, so a case keeps its kind when others are added. The rows of a table take the kinds in turn. */
+function turnOf(name: string): number {
+  if (!turns.has(name)) turns.set(name, turns.size);
+  return turns.get(name)!;
+}
+
+/** The cases take the other kinds in turn, so six in a row cover them all. Each row of a table is a case. */
 export function sampledKinds(among: readonly Kind[], title: string, row = 0): readonly Kind[] {
   if (isFullMatrix) return among;
   const others = among.filter((kind) => kind !== 'InPlacePool');
-  const chosen = others[(numberOf(title) + row) % others.length];
+  const chosen = others[turnOf(`${row} ${title}`) % others.length];
   return among.filter((kind) => kind === 'InPlacePool' || kind === chosen);
 }
 

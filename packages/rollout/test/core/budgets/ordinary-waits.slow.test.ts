@@ -1,7 +1,7 @@
 // Two replicas on one node leave in turn. That is shown as a plain drain, unless the wait lasts or has another cause.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect } from '@jest/globals';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { first, notReady, type Rollout, unready } from '../../stories/world.js';
 import { matrix } from '../../support/matrix.js';

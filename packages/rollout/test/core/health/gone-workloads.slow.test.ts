@@ -2,7 +2,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { awaitedNamespaces } from '../../../src/reading.js';
-import { type Kind, kinds } from '../../stories/kinds.js';
+import { kinds } from '../../stories/kinds.js';
 import { InPlace } from '../../stories/plain-pools.js';
 import { matrixWith } from '../../support/matrix.js';
 import { first, fourth, type Rollout, second, third } from './rollouts.js';
