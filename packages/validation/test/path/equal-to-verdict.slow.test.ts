@@ -34,7 +34,7 @@ const meets = ({ kubernetes, image }: PoolVersions, target: Partial<PoolVersions
   kubernetes === (target.kubernetes ?? kubernetes) && image.version === (target.image ?? image).version;
 
 describe('against a search by brute force with judgeShoot', () => {
-  const sample = fc.sample(gardens, { numRuns: process.env['FULL_MATRIX'] === '1' ? 60 : 32, seed: 1 });
+  const sample = fc.sample(gardens, { numRuns: 60, seed: 1 });
 
   it('planUpdatePath finds a path wherever there is one, and judgeShoot accepts exactly the steps that it allows', () => {
     const seen = new Set<string>();
