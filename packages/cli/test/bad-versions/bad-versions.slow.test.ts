@@ -18,7 +18,8 @@ const isSampled = process.env['FULL_MATRIX'] !== '1' && (process.env['ROLLOUT_SE
 
 it('the default seeds have every kind of story', () => {
   const stories = versions.map((_, seed) => storyOf(seed));
-  const [good, sample] = [stories.filter(({ version }) => !version.isBad), stories.filter((_, seed) => plannerOf(seed) === 'InPlacePool')];
+  const good = stories.filter(({ version }) => !version.isBad);
+  const sample = stories.filter((_, seed) => plannerOf(seed) === 'InPlacePool');
   expect(new Set(good.flatMap(({ noise }) => noise.map(({ kind }) => kind))).size).toBe(6);
   expect(new Set(sample.flatMap(({ edit }) => edit?.kind ?? [])).size).toBe(3);
   expect([good.some(({ isQuick }) => isQuick), sample.some(({ asksAt }) => asksAt.length > 1)]).toEqual([true, true]);
