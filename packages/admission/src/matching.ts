@@ -33,6 +33,15 @@ interface Stored {
 }
 
 /**
+ * The operations in an annotation. gardener-apiserver trims, deduplicates and shuffles them on every update (`cleanUpOperation`), so the
+ * text can change although the client did not touch it.
+ */
+const operationsIn = (value: unknown): readonly unknown[] => {
+  if (value === undefined) return [];
+  return typeof value === 'string' ? value.split(';').map((operation) => operation.trim()) : [value];
+};
+
+/**
  * Whether an update keeps the spec and asks for no new operation. Refusing it could not undo anything, but would block labels and
  * finalizers, and with them the object's deletion. `gardenerMatching` says the same in CEL.
  */
@@ -40,20 +49,21 @@ export function asksForNothing(question: GardenerQuestion, { operation, object, 
   const [after, before] = [object, oldObject] as readonly (Stored | null | undefined)[];
   if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec)) return false;
   return judgedAnnotations(question).every((name) => {
-    const value = after.metadata?.annotations?.[name];
-    return value === undefined || value === before?.metadata?.annotations?.[name];
+    const stored = new Set(operationsIn(before?.metadata?.annotations?.[name]));
+    return operationsIn(after.metadata?.annotations?.[name]).every((asked) => stored.has(asked));
   });
 }
 
 function gardenerMatching(question: GardenerQuestion): Matching {
   const [group, version] = question === 'machinedeployments' ? ['machine.sapcloud.io', 'v1alpha1'] : ['core.gardener.cloud', 'v1beta1'];
   const isSet = (object: string, name: string) => `has(${object}.metadata.annotations) && '${name}' in ${object}.metadata.annotations`;
-  const isKept = (name: string) =>
-    `${isSet('oldObject', name)} && object.metadata.annotations['${name}'] == oldObject.metadata.annotations['${name}']`;
+  const listIn = (object: string, name: string) => `${object}.metadata.annotations['${name}'].split(';').map(entry, entry.trim())`;
+  const addsNothing = (name: string) =>
+    `${isSet('oldObject', name)} && ${listIn('object', name)}.all(asked, asked in ${listIn('oldObject', name)})`;
   const expression = [
     "request.operation != 'UPDATE'",
     '!has(object.spec) || !has(oldObject.spec) || object.spec != oldObject.spec',
-    ...judgedAnnotations(question).map((name) => `(${isSet('object', name)} && !(${isKept(name)}))`),
+    ...judgedAnnotations(question).map((name) => `(${isSet('object', name)} && !(${addsNothing(name)}))`),
   ].join(' || ');
   return {
     rules: [{ apiGroups: [group], apiVersions: [version], resources: [question], operations: written }],
