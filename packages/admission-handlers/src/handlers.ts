@@ -56,6 +56,12 @@ export const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
 /** The server has decoded the object and filled in its defaults. */
 const decoded = { causes: 'first', unknownFields: 'ignore', defaults: false } as const;
 
+/**
+ * gardener-controller-manager chooses versions by Gardener's rules, and writes a whole maintenance in one update. If a strict rule refused
+ * one version, the Shoot would miss all its updates in every window. This is the account that gardener-operator gives it.
+ */
+const maintenanceUser = 'system:serviceaccount:kube-system:gardener-controller-manager';
+
 const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
 
@@ -64,6 +70,7 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
  * handler answers synchronously unless `cloudProfileOf` returns a promise. Here `now` defaults to the time of each request.
  *
  * If the profile is not found or cannot be used, a new Shoot and every change of the spec are refused, unless the Shoot is being deleted.
+ * `strict` does not apply to the writes of gardener-controller-manager, so that it cannot block a Shoot's maintenance.
  *
  * ```ts
  * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });
@@ -85,7 +92,8 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
     const shoot = (request.object ?? null) as Shoot;
     const old = request.operation === 'CREATE' ? undefined : (request.oldObject ?? {});
     const current = optionsOf();
-    const settings = { ...optionsNow(() => current, fixed), ...decoded };
+    const isMaintenance = request.userInfo?.username === maintenanceUser;
+    const settings = { ...optionsNow(() => current, fixed), ...decoded, ...(isMaintenance && { strict: false }) };
     const ignored = unknownOptions({ ...fixed, ...current });
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);

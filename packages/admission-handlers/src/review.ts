@@ -9,6 +9,8 @@ export interface AdmissionRequest {
   readonly object?: unknown;
   readonly oldObject?: unknown;
   readonly dryRun?: boolean;
+  /** Who sent the write, as the API server authenticated it. */
+  readonly userInfo?: { readonly username?: string };
 }
 
 /** A handler's decision on a request. */

@@ -9,7 +9,6 @@ import {
   type ValidationOptions,
 } from '../model/input.js';
 import { fieldPath, invalid, required, type Block, type FieldPath, type Finding, type Rule } from '../rule.js';
-import { boundOf, isZero } from './field-checks.js';
 import { readable } from './structure.js';
 
 /** A MachineDeployment as the rules see it. */
@@ -102,7 +101,7 @@ export const inPlaceBounds: Rule<MachineDeploymentState> = {
   id: 'V-MD-02',
   sentence: 'A MachineDeployment of type InPlaceUpdate or RollingUpdate gives maxSurge and maxUnavailable.',
   condition: 'Required for a missing section, and for each bound that is missing or does not resolve to a 32-bit integer.',
-  exceptions: 'Not checked upstream: both zero, negative numbers, more than 100% (STRICT-06).',
+  exceptions: 'Both bounds may be zero or above 100%. Upstream also accepts negative bounds; STRICT-06 does not.',
   source: 'machine-controller-manager ValidateMachineDeployment',
   since: 'machine-controller-manager 0.58',
   messages: {
@@ -165,36 +164,21 @@ export const machineClass: Rule<MachineDeploymentState> = {
   },
 };
 
-const outOfRange = (name: string, given: unknown, most: number): readonly Finding[] => {
-  const bound = boundOf(given);
-  if (machinesOf(given, 100) < 0) return [invalid(inPlacePath.child(name), given, { problem: 'negative', bound: name })];
-  return bound.kind === 'percent' && bound.value > most
-    ? [invalid(inPlacePath.child(name), given, { problem: 'percent', bound: name })]
-    : [];
-};
-
-/** machine-controller-manager accepts these: it treats two zeros as maxUnavailable 1, and selects no node with a negative bound. */
+/**
+ * machine-controller-manager accepts a negative bound, and then selects no node. Two zeros and more than 100% are valid: Gardener writes
+ * both when it distributes a pool's bounds over its zones.
+ */
 export const boundsMakeSense: Rule<MachineDeploymentState> = {
   id: 'STRICT-06',
-  sentence: 'The bounds of an in-place MachineDeployment allow progress and are in range.',
-  condition:
-    'Invalid at maxUnavailable when nodes are selected automatically and both bounds are zero; Invalid for a negative bound and for maxUnavailable above 100%.',
-  source: 'this project; closes gaps of the machine-controller-manager validation',
+  sentence: 'The bounds of an in-place MachineDeployment are not negative.',
+  condition: 'Invalid for each of maxUnavailable and maxSurge that is negative.',
+  source: 'this project; closes a gap of the machine-controller-manager validation',
   strict: true,
-  messages: {
-    'STRICT-06/zero': 'must not be 0 while maxSurge is 0: no node could ever be updated',
-    'STRICT-06/negative': 'must not be negative',
-    'STRICT-06/percent': 'must not be more than 100%',
-  },
-  check: ({ isInPlace, orchestrationType: selection, maxSurge, maxUnavailable }) => {
-    if (!isInPlace) return [];
-    const isStuck = selection === 'Auto' && isZero(maxSurge) && isZero(maxUnavailable);
-    return [
-      ...(isStuck ? [invalid(inPlacePath.child('maxUnavailable'), maxUnavailable ?? 0, { problem: 'zero' })] : []),
-      ...outOfRange('maxUnavailable', maxUnavailable, 100),
-      ...outOfRange('maxSurge', maxSurge, Number.POSITIVE_INFINITY),
-    ];
-  },
+  messages: { 'STRICT-06/negative': 'must not be negative' },
+  check: ({ isInPlace, maxSurge, maxUnavailable }) =>
+    Object.entries({ maxUnavailable, maxSurge })
+      .filter(([, given]) => isInPlace && machinesOf(given, 100) < 0)
+      .map(([bound, given]) => invalid(inPlacePath.child(bound), given, { problem: 'negative', bound })),
 };
 
 /** A MachineDeployment by itself. */

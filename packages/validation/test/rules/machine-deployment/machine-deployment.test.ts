@@ -56,16 +56,16 @@ describe('a MachineDeployment that is updated in place', () => {
   });
 });
 
-describe('STRICT-06: bounds let something happen and lie in range', () => {
+describe('STRICT-06: bounds are not negative', () => {
   it.each([
-    ['both zero', inPlace({ maxUnavailable: 0 }), [`STRICT-06 Invalid ${section}.maxUnavailable`]],
-    ['both zero, by hand', inPlace({ maxUnavailable: 0, orchestrationType: 'Manual' }), []],
+    ['both zero, as in a zone that gets no share', inPlace({ maxUnavailable: 0 }), []],
     [
       'negative',
       inPlace({ maxUnavailable: -1, maxSurge: -1 }),
       [`STRICT-06 Invalid ${section}.maxUnavailable`, `STRICT-06 Invalid ${section}.maxSurge`],
     ],
-    ['more than everything', inPlace({ maxUnavailable: '101%', maxSurge: '200%' }), [`STRICT-06 Invalid ${section}.maxUnavailable`]],
+    ['a negative percentage', inPlace({ maxUnavailable: '-1%' }), [`STRICT-06 Invalid ${section}.maxUnavailable`]],
+    ['more than 100%, as in the largest zone', inPlace({ maxUnavailable: '113%', maxSurge: '200%' }), []],
   ])('%s', (_, spec, expected) => {
     expect(ask(spec)).toEqual([]);
     expect(ask(spec, { strict: true })).toEqual(expected);
