@@ -17,7 +17,7 @@ import { authorityProblems, authoritySchema, questionsSchema } from './webhook-o
 export interface WebhookManifestOptions {
   /** An image with `gardener-inplace-admission` on its path, such as one built from this project's Dockerfile. */
   readonly image: string;
-  /** Namespace that the webhook runs in. */
+  /** Namespace that the webhook runs in. For a virtual garden of gardener-operator, it must be `garden`. */
   readonly namespace: string;
   /** The webhook's configuration. `questions` also decides its rights and what the API server sends to it. */
   readonly config: Omit<AdmissionConfig, 'kubeconfig' | 'server' | 'certificateFile' | 'keyFile' | 'selfSigned'>;
@@ -104,7 +104,7 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
     ...(selfSigned ? { selfSigned } : { certificateFile: `${tlsFolder}/tls.crt`, keyFile: `${tlsFolder}/tls.key` }),
     ...(target && { kubeconfig: `${targetFolder}/kubeconfig` }),
   };
-  const workload = programManifests({
+  const objects = programManifests({
     name: program,
     container: 'webhook',
     namespace,
@@ -121,6 +121,7 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
       ...(target && { target: { secretName: target.secret, mountPath: targetFolder } }),
     },
   });
+  const workload = config.inPlacePools ? objects : withIngress(objects, port, target !== undefined);
   const poolRules = [...poolWebhookAccess, ...(selfSigned ? [selfSignedAccess] : [])];
   const guard = selfSigned ? selfSignedAdmission(`system:serviceaccount:${namespace}:${program}`) : [];
   const access = accessManifests({
@@ -136,4 +137,14 @@ export function webhookManifests(options: WebhookManifestOptions): Readonly<Reco
   return target
     ? { control: workload, target: [...access, registration] }
     : { control: [...guard, ...access, ...workload, registration], target: [] };
+}
+
+/**
+ * Where Gardener denies all traffic, an annotation of the Service opens the pods' port. A hosted API server is a pod in the same
+ * namespace. The cluster's own API server calls from outside, so no pod selector can match it.
+ */
+function withIngress(objects: readonly Manifest[], port: number, isHosted: boolean): readonly Manifest[] {
+  const callers = isHosted ? 'from-all-webhook-targets-allowed-ports' : 'from-world-to-ports';
+  const annotations = { [`networking.resources.gardener.cloud/${callers}`]: JSON.stringify([{ protocol: 'TCP', port }]) };
+  return objects.map((each) => (each.kind === 'Service' ? { ...each, metadata: { ...each.metadata, annotations } } : each));
 }

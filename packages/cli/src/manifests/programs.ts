@@ -46,8 +46,17 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
   const file = await readConfig(call, generate);
   for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {})) writeLine(call.stderr, `warning: ${warning}`);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
+  if (namespace !== 'garden' && manifests.target.some(checksGardenKinds)) writeLine(call.stderr, unreachableWarning);
   return forCluster(call, manifests);
 }
+
+const unreachableWarning =
+  'warning: in a garden of gardener-operator, network policies let gardener-apiserver call the webhook only in the namespace garden. ' +
+  'Elsewhere, the webhook blocks every change that it should check. Use -n garden, unless you allow the traffic yourself.';
+
+/** Whether an object registers a webhook for kinds that gardener-apiserver serves. */
+const checksGardenKinds = ({ webhooks }: Manifest): boolean =>
+  Array.isArray(webhooks) && webhooks.some(({ name }: { readonly name: string }) => /^(shoots|(namespaced)?cloudprofiles)\./.test(name));
 
 export async function agent(call: Call): Promise<readonly Manifest[]> {
   const { agentManifests } = await import('@gardener-inplace/node-agent');

@@ -8,7 +8,7 @@ const configChecksum = 'inplace.gardener.cloud/config';
 export interface ProgramManifestOptions {
   /** Name of every object, and the value of the label `app.kubernetes.io/name`. */
   readonly name: string;
-  /** Namespace of every object. */
+  /** Namespace of every object. In `garden` and `shoot-*`, the pods get Gardener's labels for traffic to DNS and the API servers. */
   readonly namespace: string;
   /** The container image. It runs as user 65532. */
   readonly image: string;
@@ -72,6 +72,21 @@ export function programManifests(options: ProgramManifestOptions): readonly Mani
   ];
 }
 
+/**
+ * Gardener denies all traffic in the namespaces where it hosts an API server, and allows it again by pod label. These labels open the way
+ * to DNS, to the cluster's own API server and to the hosted one. Gardener: docs/operations/network_policies.md.
+ */
+function egressLabels(namespace: string): Readonly<Record<string, string>> {
+  const isGarden = namespace === 'garden';
+  if (!isGarden && !namespace.startsWith('shoot-')) return {};
+  const hostedServer = isGarden ? 'virtual-garden-kube-apiserver' : 'kube-apiserver';
+  return {
+    'networking.gardener.cloud/to-dns': 'allowed',
+    'networking.gardener.cloud/to-runtime-apiserver': 'allowed',
+    [`networking.resources.gardener.cloud/to-${hostedServer}-tcp-443`]: 'allowed',
+  };
+}
+
 function podTemplate(options: ProgramManifestOptions): object {
   const { name, configText, secrets = {}, hostNetwork, apiServer } = options;
   // The way to the API server must not depend on the cluster's DNS, whose pods a drain may have evicted.
@@ -80,7 +95,10 @@ function podTemplate(options: ProgramManifestOptions): object {
   // Programs read their configuration once, so a change has to replace the pods.
   const checksum = configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
   return {
-    metadata: { labels, ...(checksum && { annotations: { [configChecksum]: checksum } }) },
+    metadata: {
+      labels: { ...labels, ...egressLabels(options.namespace) },
+      ...(checksum && { annotations: { [configChecksum]: checksum } }),
+    },
     spec: {
       serviceAccountName: name,
       ...(options.toleratesCordon && { tolerations: drainTolerations }),
