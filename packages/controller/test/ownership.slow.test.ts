@@ -37,7 +37,7 @@ describe('a deleted pool', () => {
       await patch(resources.machineDeployments, world.deployment(), { spec: { strategy: { type } } });
       await world.client.delete(resources.machineDeployments, pool);
       world.startController();
-      await world.until(() => world.machines().length === 1 && world.deployment().status?.replicas === 0);
+      await world.until(() => world.machines().length === 1 && world.deployment().status?.replicas === 1);
       expect(counts()).toEqual([1, 1, 1]);
       await patch(resources.machines, held!, { metadata: { finalizers: null } });
       await world.until(() => counts().every((count) => count === 0));

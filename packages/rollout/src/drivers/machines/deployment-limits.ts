@@ -17,6 +17,10 @@ export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   readonly away: readonly Member[];
 }
 
+/** Whether one deployment may use the whole limit of its pool. */
+export const isLimitShared = ({ maxUnavailable, order }: ResolvedPolicy): boolean =>
+  maxUnavailable !== undefined || order === 'zone-by-zone';
+
 /**
  * The limits that the automatic deployments of a pool keep beside the pool's. Gardener changes the deployments one after another, so the
  * first zone would otherwise get every slot. Empty if the policy sets the limit or asks for zone by zone, and for a single deployment,
@@ -30,7 +34,7 @@ export function deploymentLimits(
   policy: ResolvedPolicy,
   notBack: ReadonlySet<string>,
 ): ReadonlyMap<DeploymentView, DeploymentLimit> {
-  if (policy.maxUnavailable !== undefined || policy.order === 'zone-by-zone' || view.deployments.length < 2) return new Map();
+  if (isLimitShared(policy) || view.deployments.length < 2) return new Map();
   const aside = leftOut(view);
   return new Map(
     view.deployments

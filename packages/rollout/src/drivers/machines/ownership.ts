@@ -18,6 +18,12 @@ export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
 /** The UID of the owner that controls an object. */
 export const controllerUidOf = (object: Owned): string | undefined => controllerOf(object)?.uid;
 
+/** The sets of a deployment, each once. A set may be listed twice, and counting its machines twice would show a surplus. */
+export function setsOwnedBy({ metadata }: MachineDeployment, sets: readonly MachineSet[]): readonly MachineSet[] {
+  const owned = sets.filter((set) => controllerUidOf(set) === metadata?.uid);
+  return [...new Map(owned.map((set) => [set.metadata?.uid ?? set, set])).values()];
+}
+
 export const ownerReference = (kind: 'MachineDeployment' | 'MachineSet', { metadata }: Owned) => ({
   apiVersion: 'machine.sapcloud.io/v1alpha1',
   kind,

@@ -16,7 +16,7 @@ import { countOf, groupBy, isReady, isTerminating } from '../../objects/helpers.
 import type { Unreadable } from '../../objects/read.js';
 import { type PoolRecord, type Slot, slotsOf } from '../../core/record/record.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
-import { controllerUidOf, isDeleted } from './ownership.js';
+import { controllerUidOf, isDeleted, setsOwnedBy } from './ownership.js';
 import { isJustMoved } from './preserved.js';
 import { readRecords, recordHolder } from './record.js';
 import { scaledDownMachines } from './scaled-down.js';
@@ -180,11 +180,9 @@ function viewDeployment(
   nodes: ReadonlyMap<string, Node>,
   machinesBySet: ReadonlyMap<string, readonly Machine[]>,
 ): DeploymentView {
-  const mine = snapshot.machineSets.filter(
-    (set) => controllerUidOf(set) === object.metadata?.uid && set.metadata?.deletionTimestamp === undefined,
-  );
-  // A set may be listed twice. Counting its machines twice would show a surplus.
-  const sets = [...new Map(mine.map((set) => [set.metadata?.uid ?? set, set])).values()].sort(byAge);
+  const sets = setsOwnedBy(object, snapshot.machineSets)
+    .filter((set) => !isTerminating(set))
+    .sort(byAge);
   const newSet = sets.find(({ spec }) => spec.template !== undefined && isSameTemplate(spec.template, object.spec.template));
   const members: Member[] = [];
   const owned = new Map<MachineSet, number>();

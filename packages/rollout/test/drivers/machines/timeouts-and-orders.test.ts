@@ -188,14 +188,14 @@ describe('deletions', () => {
     expect([pool.world.snapshot().machines.length, ...sizeAndCount(pool)]).toEqual([2, 2, 2]);
   });
 
-  it('a machine on its way out is counted no more, and no other one goes in its stead', () => {
+  it('a terminating machine counts in the status but not in the size of its set, and no other goes in its place', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }));
     pool.settle();
     pool.patchDeployment({ spec: { replicas: 2 } });
     pool.world.change('machines', 'machine-02', { metadata: { deletionTimestamp: pool.now() } });
     pool.settle();
     expect(pool.world.snapshot().machines).toHaveLength(3);
-    expect(sizeAndCount(pool)).toEqual([2, 2]);
+    expect(sizeAndCount(pool)).toEqual([2, 3]);
   });
 
   it.each([

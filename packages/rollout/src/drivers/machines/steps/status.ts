@@ -1,22 +1,43 @@
-import type { Condition, FailedMachine, MachineSet } from '@gardener-inplace/api';
-import { countOf, nameOf } from '../../../objects/helpers.js';
+import type { Condition, FailedMachine, Machine, MachineSet } from '@gardener-inplace/api';
+import { countOf, groupBy, nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
-import { maxUnavailableOf, numberLiving, numberOwned, numberUpdated } from '../budget.js';
+import { maxUnavailableOf, numberLiving } from '../budget.js';
 import { isFailedAndKept, type StepContext } from '../context.js';
+import { isLimitShared } from '../deployment-limits.js';
+import { controllerUidOf, setsOwnedBy } from '../ownership.js';
 import { isAutoPreserved } from '../preserved.js';
 import type { DeploymentView, Member } from '../view.js';
 import { deploymentStatus, setStatus } from '../writes.js';
 
-/** Writes the status of sets and deployments as machine-controller-manager would, but only if it has changed. */
+/** The machines of each set of a deployment. Unlike the view, it includes sets that are being deleted. */
+type MachinesBySet = ReadonlyMap<MachineSet, readonly Machine[]>;
+
+/**
+ * Writes the status of sets and deployments as machine-controller-manager would, but only if it has changed. A machine counts until it is
+ * gone: when a Shoot hibernates, Gardener stops the provider's machine controller as soon as `replicas` is 0.
+ *
+ * @source machine-controller-manager, machineset_util.go and deployment_sync.go
+ */
 export function planStatus(context: StepContext): readonly Decision[] {
-  return context.view.deployments.flatMap((deployment) => [
-    ...deployment.sets.flatMap((set) => setDecision(context, deployment, set)),
-    ...deploymentDecision(context, deployment),
-  ]);
+  const { deployments, snapshot } = context.view;
+  const byOwner = groupBy(snapshot.machines, (machine) => controllerUidOf(machine) ?? '');
+  return deployments.flatMap((deployment) => {
+    const sets = setsOwnedBy(deployment.object, snapshot.machineSets);
+    const machines: MachinesBySet = new Map(sets.map((set) => [set, byOwner.get(set.metadata?.uid ?? '') ?? []]));
+    return [
+      ...[...machines].flatMap(([set, { length }]) => setDecision(context, deployment, set, length)),
+      ...deploymentDecision(context, deployment, machines),
+    ];
+  });
 }
 
-const isRunning = ({ machinePhase, isAvailable, holdsSlot }: Member): boolean =>
-  isAvailable || (holdsSlot === false && machinePhase === 'Running');
+/** The provider sees faults that a ready node does not show. In other phases the node decides, so that a release needs no further write. */
+const phasesOfUnfitMachines: readonly string[] = ['Pending', 'CrashLoopBackOff', 'Unknown'];
+
+function isRunning({ machinePhase, isAvailable, isGoing, holdsSlot }: Member): boolean {
+  if (isGoing || holdsSlot || phasesOfUnfitMachines.includes(machinePhase)) return false;
+  return isAvailable || machinePhase === 'Running';
+}
 
 interface Counts {
   readonly replicas: number;
@@ -33,9 +54,9 @@ const rareCounts = (counts: Readonly<Record<string, number>>, status: object | u
   return written;
 };
 
-function setDecision(context: StepContext, deployment: DeploymentView, set: MachineSet): readonly Decision[] {
-  const running = countOf(deployment.members, (member) => member.set === set && !member.isGoing && isRunning(member));
-  const own = countsOf(numberOwned(deployment, set), running);
+function setDecision(context: StepContext, deployment: DeploymentView, set: MachineSet, replicas: number): readonly Decision[] {
+  const running = countOf(deployment.members, (member) => member.set === set && isRunning(member));
+  const own = countsOf(replicas, running);
   const kept = [...context.preservation.kept].filter((member) => member.set === set);
   const preserved = {
     preservedFailedReplicas: countOf(kept, (member) => isFailedAndKept(context, member)),
@@ -51,40 +72,28 @@ function setDecision(context: StepContext, deployment: DeploymentView, set: Mach
   return [{ kind: 'status', subject: `MachineSet/${nameOf(set)}`, why: 'its machines changed', writes: [setStatus(set, wanted)] }];
 }
 
-function deploymentDecision(context: StepContext, deployment: DeploymentView): readonly Decision[] {
-  const { view, policy, now } = context;
-  const { object, members, newSet, sets, replicas } = deployment;
-  const own = countsOf(
-    numberLiving(deployment),
-    countOf(members, (member) => !member.isGoing && isRunning(member)),
-  );
-  const updatedReplicas = numberUpdated(deployment);
-  const preservedFailed = countOf(members, (member) => isFailedAndKept(context, member));
-  const share = view.replicas === 0 ? 0 : Math.ceil((maxUnavailableOf(view, policy) * replicas) / view.replicas);
-  const isComplete =
-    newSet !== undefined && updatedReplicas === replicas && own.replicas === replicas && own.availableReplicas === replicas;
-  const sized = sets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
+function deploymentDecision(context: StepContext, deployment: DeploymentView, machines: MachinesBySet): readonly Decision[] {
+  const { object, members, newSet, replicas } = deployment;
+  const existing = [...machines.values()].reduce((sum, { length }) => sum + length, 0);
+  const own = countsOf(existing, countOf(members, isRunning));
+  const updatedReplicas = countOf(members, ({ set }) => set === newSet);
+  const preserved = members.filter((member) => isFailedAndKept(context, member));
   const numbers = {
     ...own,
-    ...rareCounts({ preservedFailedReplicas: preservedFailed }, object.status),
+    ...rareCounts({ preservedFailedReplicas: preserved.length }, object.status),
     updatedReplicas,
-    unavailableReplicas: Math.max(0, sized - own.availableReplicas),
+    // Includes machines that are not created yet. Gardener does not compare `replicas` with the spec, and waits only for this number.
+    unavailableReplicas: Math.max(replicas, numberLiving(deployment)) - own.availableReplicas,
     observedGeneration: object.metadata?.generation ?? 0,
   };
   const conditions = [
-    own.availableReplicas >= replicas - share - preservedFailed
+    own.availableReplicas >= replicas - allowedUnavailable(context, deployment) - preserved.length
       ? condition('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.')
       : condition('Available', 'False', 'MinimumReplicasUnavailable', 'Deployment does not have minimum availability.'),
-    object.spec.paused === true
-      ? condition('Progressing', 'Unknown', paused, 'Deployment is paused.')
-      : isComplete
-        ? condition('Progressing', 'True', 'NewMachineSetAvailable', 'All machines have the desired template.')
-        : isLate(deployment, updatedReplicas, now)
-          ? condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'No machine was updated within the progress deadline.')
-          : condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.'),
+    progressing(deployment, own, updatedReplicas, context.now),
   ];
-  const merged = mergeConditions(deployment, conditions, now, object.status?.updatedReplicas !== updatedReplicas);
-  const failed = failedMachines(members.filter((member) => !isFailedAndKept(context, member)));
+  const merged = mergeConditions(deployment, conditions, context.now, object.status?.updatedReplicas !== updatedReplicas);
+  const failed = failedMachines(machines, new Set(preserved.map(({ machine }) => machine)));
   const areFailuresCurrent = textOf(failed) === textOf(object.status?.failedMachines ?? []);
   if (isSubset(numbers, object.status) && merged === undefined && areFailuresCurrent) return [];
   const status = {
@@ -102,15 +111,40 @@ function deploymentDecision(context: StepContext, deployment: DeploymentView): r
   ];
 }
 
+/** The `maxUnavailable` that applies to a deployment. A rollout that keeps to it does not make the deployment unavailable. */
+function allowedUnavailable({ view, policy }: StepContext, deployment: DeploymentView): number {
+  return maxUnavailableOf(isLimitShared(policy) ? view : { ...view, deployments: [deployment], replicas: deployment.replicas }, policy);
+}
+
+/**
+ * A finished rollout stays finished while the pool is scaled or a machine is down. Gardener's health check reads any other reason as a
+ * rollout.
+ *
+ * @source machine-controller-manager, deployment_progress.go
+ */
+function progressing(deployment: DeploymentView, counts: Counts, updatedReplicas: number, now: string): Condition {
+  const { object, newSet, replicas } = deployment;
+  if (object.spec.paused === true) return condition('Progressing', 'Unknown', paused, 'Deployment is paused.');
+  const isAllUpdated = newSet !== undefined && updatedReplicas === counts.replicas;
+  const wasComplete = object.status?.conditions?.some(({ reason }) => reason === complete) === true;
+  const isAllAvailable = counts.replicas === replicas && counts.availableReplicas === replicas;
+  if (isAllUpdated && (wasComplete || isAllAvailable))
+    return condition('Progressing', 'True', complete, 'All machines have the desired template.');
+  if (isLate(deployment, updatedReplicas, now))
+    return condition('Progressing', 'False', 'ProgressDeadlineExceeded', 'No machine was updated within the progress deadline.');
+  return condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.');
+}
+
 /** Gardener's reconciliation fails if a machine is listed here, so preserved ones are not. @source machine-controller-manager, deployment_sync.go */
-function failedMachines(members: readonly Member[]): readonly FailedMachine[] {
+function failedMachines(machines: MachinesBySet, preserved: ReadonlySet<Machine>): readonly FailedMachine[] {
   const failed: FailedMachine[] = [];
-  for (const { machine, set } of members) {
-    const { lastOperation } = machine.status ?? {};
-    if (lastOperation?.state !== 'Failed') continue;
-    const { providerID } = machine.spec;
-    failed.push({ name: nameOf(machine), ...(providerID === undefined ? {} : { providerID }), lastOperation, ownerRef: nameOf(set) });
-  }
+  for (const [set, ofSet] of machines)
+    for (const machine of ofSet) {
+      const { lastOperation } = machine.status ?? {};
+      if (lastOperation?.state !== 'Failed' || preserved.has(machine)) continue;
+      const { providerID } = machine.spec;
+      failed.push({ name: nameOf(machine), ...(providerID === undefined ? {} : { providerID }), lastOperation, ownerRef: nameOf(set) });
+    }
   return failed.sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
 }
 
@@ -119,6 +153,7 @@ const textOf = (failures: readonly FailedMachine[]): string =>
   JSON.stringify(failures.map(({ name, ownerRef, lastOperation }) => [name, ownerRef, lastOperation?.type, lastOperation?.description]));
 
 const paused = 'DeploymentPaused';
+const complete = 'NewMachineSetAvailable';
 
 /**
  * Whether the progress deadline has passed since the last machine was updated. It does not apply to a manual pool, where users set the
@@ -130,8 +165,7 @@ function isLate({ object: deployment, isAuto }: DeploymentView, updatedReplicas:
   const { progressDeadlineSeconds } = deployment.spec;
   const existing = deployment.status?.conditions?.find(({ type }) => type === 'Progressing');
   if (progressDeadlineSeconds === undefined || !isAuto || existing?.lastUpdateTime === undefined) return false;
-  if (existing.reason === 'NewMachineSetAvailable' || existing.reason === paused || deployment.status?.updatedReplicas !== updatedReplicas)
-    return false;
+  if (existing.reason === complete || existing.reason === paused || deployment.status?.updatedReplicas !== updatedReplicas) return false;
   return (
     existing.reason === 'ProgressDeadlineExceeded' || Date.parse(now) - Date.parse(existing.lastUpdateTime) > progressDeadlineSeconds * 1000
   );
