@@ -153,6 +153,21 @@ describe('a machine whose update never ended', () => {
   });
 });
 
+describe('a machine whose drain does not end', () => {
+  it.each([
+    [0, []],
+    [1, ['machine-01']],
+  ])('after a scale-down to %i leaves the machines %j', (replicas, left) => {
+    const pods = ['node-01', 'node-02'].map((node) => pod(`on-${node}`, node, { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } }));
+    const pool = drive({ ...poolBeforeUpdate({ nodes: 2 }), pods });
+    pool.settle();
+    expect(pool.phases()['node-01']).toBe('Draining');
+    pool.patchDeployment({ spec: { replicas } });
+    pool.settle();
+    expect(pool.world.snapshot().machines.map(({ metadata }) => metadata?.name)).toEqual(left);
+  });
+});
+
 describe('a machine that is being deleted', () => {
   const going = { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } };
 

@@ -36,11 +36,7 @@ export function surplusOf(
   let available = spareInPool;
   const hasFailed = (member: Member): boolean => member.phase === 'Failed' && !isKept(member);
   const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
-  // Hibernation must not wait for a node that never comes back from its update.
-  const isStuck = (member: Member): boolean =>
-    member.phase === 'Failed' ||
-    (deployment.replicas === 0 && member.phase === 'Succeeded' && !isFitForRelease(context, context.nodeOf(member)!));
-  const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || isStuck(member)));
+  const idle = living.filter((member) => !member.isScaledDown && (!isTaken(member) || mayNeverFinish(member, context)));
   const chosen: Member[] = [];
   // With surge, an old machine that stays would be replaced by a new one, and be surplus again.
   const mayStay = (member: Member): boolean => member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
@@ -72,6 +68,17 @@ export function surplusOf(
     chosen.push(member);
   }
   return chosen;
+}
+
+/**
+ * Whether a scale-down does not wait for the update of a machine. Hibernation waits neither for a drain, whose pods have nowhere to go, nor
+ * for a node that does not come back.
+ */
+function mayNeverFinish(member: Member, context: StepContext): boolean {
+  const { phase, deployment } = member;
+  if (phase === 'Failed') return true;
+  if (deployment.replicas > 0) return false;
+  return phase === 'Selected' || phase === 'Draining' || (phase === 'Succeeded' && !isFitForRelease(context, context.nodeOf(member)!));
 }
 
 /** With surge, the last old machines are deleted instead of updated. That evicts their pods too, so holds and windows apply. */
