@@ -160,6 +160,19 @@ describe('the stand-in for gardenlet', () => {
     await tells('1: Processing', '1: Succeeded', '2: Processing', '2: Succeeded');
   });
 
+  it('fails a hibernation whose deployments report no replicas while a machine exists', async () => {
+    await start();
+    const awake = shoot('1.35.4');
+    await world.client.create<Machine>(resources.machines, {
+      metadata: { name: 'm1', namespace: technicalID },
+      spec: { class: { name: 'class' } },
+    });
+    await world.client.create(resources.shoots, { ...awake, spec: { ...awake.spec, hibernation: { enabled: true } } });
+    await world.until(() => stored().status?.lastOperation !== undefined);
+    expect([stored().status?.lastOperation?.state, stored().status?.hibernated]).toEqual(['Failed', undefined]);
+    expect(world.list<MachineDeployment>(resources.machineDeployments).map(({ spec }) => spec.replicas)).toEqual([0, 0]);
+  });
+
   it('takes the deployments of a pool away that the Shoot has no more', async () => {
     await start();
     const both = shoot('1.35.4');

@@ -9,6 +9,7 @@ import {
 } from '@gardener-inplace/worker-pool';
 import { unlessGone } from '../actor/actor.js';
 import { apply, find } from './apply.js';
+import { markForForcedDeletion, wantsHibernation } from './hibernation.js';
 import type { GardenletOptions } from './options.js';
 import { writeShootStatus } from './shoot-status.js';
 
@@ -17,6 +18,8 @@ export interface Applied {
   readonly shoot: Shoot;
   readonly worker: Worker;
   readonly machineDeployments: readonly MachineDeployment[];
+  /** Deployments that the Shoot no longer wants still exist. */
+  readonly isRemovingPools: boolean;
 }
 
 /** The pools that will be updated are told first; only then the Worker is touched. Undefined: a problem that only another Shoot mends. */
@@ -33,9 +36,10 @@ export async function applySpec(shoot: Shoot, options: GardenletOptions, signal:
   const marked = await writeShootStatus(control, shoot, pending.value, signal);
   for (const pool of marked.spec.provider.workers ?? []) await applyOperatingSystem(marked, pool, options, signal);
   const worker = await apply(control, resources.workers, built.value, signal);
+  if (wantsHibernation(marked)) await markForForcedDeletion(options, signal);
   const machineDeployments = await applyMachines(marked, built.value, options, signal);
-  await removePools(machineDeployments, options, signal);
-  return { shoot: marked, worker, machineDeployments };
+  const isRemovingPools = await removePools(machineDeployments, options, signal);
+  return { shoot: marked, worker, machineDeployments, isRemovingPools };
 }
 
 async function applyOperatingSystem(
@@ -61,6 +65,7 @@ async function applyMachines(
   signal: AbortSignal,
 ): Promise<readonly MachineDeployment[]> {
   const { items: existing } = await control.list<MachineDeployment>(resources.machineDeployments, { namespace: technicalID, signal });
+  const overrides = { ...(minReadySeconds !== undefined && { minReadySeconds }), ...(wantsHibernation(shoot) && { replicas: 0 }) };
   const applied: MachineDeployment[] = [];
   for (const pool of worker.spec.pools) {
     const { machineClasses, machineDeployments } = valueOf(
@@ -68,25 +73,27 @@ async function applyMachines(
     );
     for (const machineClass of machineClasses) await apply(control, resources.machineClasses, machineClass, signal);
     for (const { spec, ...deployment } of machineDeployments) {
-      const wanted = { ...deployment, spec: minReadySeconds === undefined ? spec : { ...spec, minReadySeconds } };
+      const wanted = { ...deployment, spec: { ...spec, ...overrides } };
       applied.push(await apply(control, resources.machineDeployments, wanted, signal));
     }
   }
   return applied;
 }
 
-/** Pools that the Shoot has no more lose their deployments; sets and machines go with them. */
+/** Pools that the Shoot has no more lose their deployments; sets and machines go with them. Returns whether it found any. */
 async function removePools(
   wanted: readonly MachineDeployment[],
   { control, technicalID }: GardenletOptions,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const names = new Set(wanted.map(({ metadata }) => metadata?.name));
   const { items } = await control.list<MachineDeployment>(resources.machineDeployments, { namespace: technicalID, signal });
-  for (const { metadata } of items.filter(({ metadata: present }) => !names.has(present?.name))) {
+  const unwanted = items.filter(({ metadata }) => !names.has(metadata?.name));
+  for (const { metadata } of unwanted) {
     const reference = { namespace: technicalID, name: metadata?.name ?? '' };
     await unlessGone(control.delete(resources.machineDeployments, reference, { signal, preconditions: { uid: metadata?.uid } }));
   }
+  return unwanted.length > 0;
 }
 
 /** Numbers and versions were checked when the Shoot was admitted; what is left is a mistake of the stand-in's user. */

@@ -17,23 +17,22 @@ import {
   rolloutAnswer,
 } from '@gardener-inplace/worker-pool';
 import type { Applied } from './apply-spec.js';
+import { hibernationState, wantsHibernation } from './hibernation.js';
 import type { GardenletOptions } from './options.js';
 import { withConstraint, writeShootStatus } from './shoot-status.js';
 
 /**
  * Once the deployments are where they should be: hashes recorded, pending pools released, the operation closed.
- * @returns whether they are; if not, another look is due
+ * @returns whether the operation is over; if not, another look is due
  */
-export async function closeOperation(
-  { shoot, worker, machineDeployments }: Applied,
-  { control, technicalID, log, clock = systemClock }: GardenletOptions,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const answer = rolloutAnswer(await rolloutsOf(machineDeployments, control, technicalID, signal));
+export async function closeOperation(applied: Applied, options: GardenletOptions, signal: AbortSignal): Promise<boolean> {
+  const { shoot, worker, machineDeployments } = applied;
+  const { control, log, clock = systemClock } = options;
+  const state = await stateOf(applied, options, signal);
   const now = new Date(clock.now()).toISOString();
-  if (!answer.done) {
-    await writeShootStatus(control, shoot, withOperation(constrained(shoot, now), 'Processing'), signal);
-    return false;
+  if (state !== 'Succeeded') {
+    await writeShootStatus(control, shoot, withOperation(constrained(shoot, now), state), signal);
+    return state === 'Failed';
   }
   const hashes = recordedHashes({
     pools: worker.spec.pools,
@@ -48,12 +47,30 @@ export async function closeOperation(
   const recorded = await recordHashes(worker, hashes.value, control, signal);
   const released = releaseManualPools(clearPendingAfterWorkerReady(shoot), recorded);
   const after = released.ok ? released.value : shoot;
-  const written = await writeShootStatus(control, shoot, withOperation(constrained(after, now), 'Succeeded'), signal);
+  const written = await writeShootStatus(control, shoot, withOperation(constrained(withHibernated(after), now), state), signal);
   await writeOperation(control, written, after, signal);
   return true;
 }
 
-const withOperation = (shoot: Shoot, state: 'Processing' | 'Succeeded'): Shoot => {
+type State = 'Processing' | 'Succeeded' | 'Failed';
+
+async function stateOf(
+  { shoot, machineDeployments, isRemovingPools }: Applied,
+  options: GardenletOptions,
+  signal: AbortSignal,
+): Promise<State> {
+  if (isRemovingPools) return 'Processing';
+  if (wantsHibernation(shoot)) return hibernationState(machineDeployments, options, signal);
+  const { done } = rolloutAnswer(await rolloutsOf(machineDeployments, options.control, options.technicalID, signal));
+  return done ? 'Succeeded' : 'Processing';
+}
+
+function withHibernated(shoot: Shoot): Shoot {
+  const hibernated = wantsHibernation(shoot);
+  return hibernated === (shoot.status?.hibernated ?? false) ? shoot : { ...shoot, status: { ...shoot.status, hibernated } };
+}
+
+const withOperation = (shoot: Shoot, state: State): Shoot => {
   const { lastOperation, observedGeneration } = shoot.status ?? {};
   const type =
     lastOperation === undefined || (lastOperation.type === 'Create' && lastOperation.state === 'Processing') ? 'Create' : 'Reconcile';

@@ -8,10 +8,14 @@ import type { GardenletOptions } from './options.js';
 
 const requeueMilliseconds = 500;
 
+/** Like gardenlet, the stand-in repeats a failed operation only after the Shoot has changed. */
+const hasFailed = ({ metadata, status }: Shoot): boolean =>
+  status?.lastOperation?.state === 'Failed' && status.observedGeneration === metadata?.generation;
+
 /**
  * Stands in for gardenlet, the worker extension and the operating system's extension of one Shoot: turns it into a Worker,
  * OperatingSystemConfigs, agent Secrets, MachineClasses and MachineDeployments with the functions of worker-pool, keeps the list of
- * pending pools, and closes the operation once the deployments are where they should be.
+ * pending pools, and closes the operation once the deployments are where they should be. It also hibernates the Shoot and wakes it.
  */
 export function startGardenlet(
   options: GardenletOptions,
@@ -33,7 +37,7 @@ export function startGardenlet(
 
   const reconcile = async (key: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const shoot = shoots.get(key);
-    if (shoot === undefined || shoot.metadata?.deletionTimestamp !== undefined) return;
+    if (shoot === undefined || shoot.metadata?.deletionTimestamp !== undefined || hasFailed(shoot)) return;
     const applied = await applySpec(shoot, options, abort);
     if (applied === undefined) return;
     // Sets and machines are not watched, and health is a matter of time too.
