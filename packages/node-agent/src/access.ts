@@ -20,7 +20,7 @@ export const agentLeaseAccess: readonly AccessRule[] = [
  * The agent's RBAC rules in `kube-system`. They let every node read all Secrets there, so prefer `agentSecretAccessTo` if you know the
  * names.
  */
-export const agentSecretAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'watch'] }];
+export const agentSecretAccess: readonly AccessRule[] = [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'list', 'watch'] }];
 
 /**
  * RBAC rules for the named Secrets only; empty if none is named. If a pool moves to another Secret, list both until all its nodes have

@@ -2,7 +2,7 @@ import { type Node, type Pod, resources, type Secret } from '@gardener-inplace/a
 import { isKubeError, type KubeClient, listAll, type KubeObject, type Logger } from '@gardener-inplace/kube-runtime';
 import type { Clock, NodeApi, ProblemReporter } from '@gardener-inplace/node-update';
 import { isForbidden, messageOf, ProblemError } from '@gardener-inplace/node-update/internal';
-import { keepWatching, type ObjectWatch } from './object-watch.js';
+import { keepWatching, type ObjectWatch, watchOrList } from './object-watch.js';
 
 /** How `createNodeApi` finds its Node and Secrets, and where it reports failing watches. */
 export interface NodeApiOptions {
@@ -76,14 +76,14 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     },
     watchNode: (changed, signal) =>
       startWatch<Node>(`Node ${nodeName}`, options, signal, {
-        open: (from) => client.watch(resources.nodes, { ...from, ...selectNode() }),
+        open: (from) => watchOrList(client, resources.nodes, { ...from, ...selectNode() }),
         read: getNode,
         seen: (node) => void (watchedNode = node),
         changed,
       }),
     watchSecret: (name, changed, signal) =>
       startWatch<Secret>(`Secret ${name}`, options, signal, {
-        open: (from) => client.watch(resources.secrets, { ...from, namespace, ...byName(name) }),
+        open: (from) => watchOrList(client, resources.secrets, { ...from, namespace, ...byName(name) }),
         read: () => getSecret(name),
         seen: (secret) => void watchedSecrets.set(name, secret),
         changed,

@@ -1,4 +1,12 @@
-import { createBackoff, isKubeError, type KubeObject, type WatchEvent, type WatchOptions } from '@gardener-inplace/kube-runtime';
+import {
+  createBackoff,
+  isKubeError,
+  type KubeClient,
+  type KubeObject,
+  type Resource,
+  type WatchEvent,
+  type WatchOptions,
+} from '@gardener-inplace/kube-runtime';
 import type { Clock } from '@gardener-inplace/node-update';
 import { isApiUnavailable, linkedSignal, monotonic } from '@gardener-inplace/node-update/internal';
 
@@ -23,6 +31,35 @@ const reportAfter = 10_000;
 const answerLimit = 35_000;
 
 const isRefusal = (error: unknown): boolean => isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
+
+/**
+ * A watch that begins with the existing objects, unless it is resumed. On an etcd without progress notifications, such as 3.4.16, the API
+ * server fails such a watch with 500. Only then are the objects listed first: a list costs a request, and a role may not allow it.
+ *
+ * @source Kubernetes, apiserver/pkg/storage/cacher/cacher.go (`RequestWatchProgress`)
+ */
+export async function* watchOrList<T extends KubeObject>(
+  client: Pick<KubeClient, 'list' | 'watch'>,
+  resource: Resource,
+  options: WatchOptions,
+): AsyncIterable<WatchEvent<T>> {
+  let hasStarted = options.resourceVersion !== undefined;
+  try {
+    for await (const event of client.watch<T>(resource, options)) {
+      hasStarted = true;
+      yield event;
+    }
+  } catch (error) {
+    if (hasStarted || !isKubeError(error) || error.code !== 500) throw error;
+    const { namespace, labelSelector, fieldSelector, signal } = options;
+    const listing = client.list<T>(resource, { namespace, labelSelector, fieldSelector, signal });
+    const { items, resourceVersion } = await listing.catch(() => Promise.reject(error));
+    for (const object of items) yield { type: 'ADDED', object };
+    // The version of an object that rarely changes is too old to resume from.
+    yield { type: 'BOOKMARK', resourceVersion };
+    yield* client.watch<T>(resource, { ...options, resourceVersion });
+  }
+}
 
 /**
  * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed starts again with the whole object.

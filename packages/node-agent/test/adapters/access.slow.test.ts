@@ -31,6 +31,8 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   cluster.store.put(resources.secrets, { metadata: { namespace: 'kube-system', name: 'config' } });
 
   const stop = new AbortController();
+  // The agent lists a Secret only if its watch fails.
+  cluster.faults.add({ match: { verb: 'watch', resource: 'secrets' }, times: 1, effect: { type: 'error', code: 500 } });
   const api = createNodeApi(client, { nodeName: 'node-1', clock: systemClock });
   const hasSeen = [
     new Promise<void>((resolve) => api.watchNode(resolve, stop.signal)),
@@ -76,7 +78,7 @@ it.each([
 
 it('§12.5 the rules can be about named Secrets alone, and without a name about none', () => {
   expect(agentSecretAccessTo(['config', 'token'])).toEqual([
-    { apiGroups: [''], resources: ['secrets'], resourceNames: ['config', 'token'], verbs: ['get', 'watch'] },
+    { apiGroups: [''], resources: ['secrets'], resourceNames: ['config', 'token'], verbs: ['get', 'list', 'watch'] },
   ]);
   expect(agentSecretAccessTo([])).toEqual([]);
 });
