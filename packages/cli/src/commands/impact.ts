@@ -9,6 +9,7 @@ import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { formatOf, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
+import { changedShoot } from '../shoots/apply.js';
 import { forEachShoot, isInNamespace, readShootFiles, severalShoots, type ShootAnswer, shootBlocks } from '../shoots/each-shoot.js';
 import { hasNote, impactBlocks, isUntouched } from '../shoots/impact-blocks.js';
 import { changeOf, type ShootChange } from '../shoots/lost-features.js';
@@ -105,7 +106,7 @@ function fromFiles(
   const old = stored && typedWithWarning<Shoot>(call, stored, 'Shoot');
   const shoot = typed<Shoot>(manifest, 'Shoot');
   const cloudProfile = profiles.ofShoot(manifest.value);
-  const review = reviewShoot({ old, shoot, cloudProfile }, options);
+  const review = reviewShoot({ old, shoot: changedShoot(old, shoot), cloudProfile }, options);
   const { unresolved, old: completed } = review;
   const assumed = assumedVersions(old, versionsIn(completed));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
@@ -124,11 +125,8 @@ async function fromServer(call: Call, file: FileObject, options: JudgeShootOptio
   const answer = await dryRun(call, name, manifest);
   if (answer.old === undefined)
     writeLine(call.stderr, `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`);
-  // The server removes operations such as `reconcile` when it accepts them.
-  const annotations = { ...answer.shoot.metadata?.annotations, ...manifest.metadata?.annotations };
-  const shoot = { ...answer.shoot, metadata: { ...answer.shoot.metadata, annotations } };
   const review = reviewShoot(
-    { old: answer.old, shoot, cloudProfile: answer.cloudProfile },
+    { old: answer.old, shoot: answer.shoot, cloudProfile: answer.cloudProfile },
     { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },
   );
   // The server's verdict counts; only what --strict asks for is added.

@@ -4,6 +4,7 @@ import { asUpdateOf, type FieldError } from '@gardener-inplace/validation';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
+import { appliedTo } from './apply.js';
 import { profileReference } from './profiles.js';
 import { refusalOf } from './refusal.js';
 
@@ -12,7 +13,7 @@ export interface DryRun {
   readonly namespace: string;
   /** Undefined if the Shoot doesn't exist yet. */
   readonly old: Shoot | undefined;
-  /** As the server would store it, or the manifest if the server refused. */
+  /** As the server would store it, with the operations that it would consume. After a refusal, as it was sent. */
   readonly shoot: Shoot;
   readonly errors: readonly FieldError[];
   /** Read after a refusal, to complete the manifest in the server's place. */
@@ -26,15 +27,19 @@ const attempts = 5;
 export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRun> =>
   withCluster(call, async (cluster) => {
     const namespace = manifest.metadata?.namespace || (cluster.namespace ?? 'default');
-    const shoot = { ...manifest, metadata: { ...manifest.metadata, namespace } };
+    const placed = { ...manifest, metadata: { ...manifest.metadata, namespace } };
     const options = { ...cluster.options, dryRun: true, fieldValidation: 'Strict' } as const;
     for (let attempt = 1; ; attempt += 1) {
       const old = await storedShoot(cluster, namespace, name);
+      // Sent as an update, because a patch would need one more right.
+      const shoot = old === undefined ? placed : (appliedTo(old, placed) ?? asUpdateOf(old, placed));
       try {
         const completed = await (old === undefined
           ? cluster.control.create<Shoot>(resources.shoots, shoot, options)
-          : cluster.control.replace(resources.shoots, asUpdateOf(old, shoot), options));
-        return { namespace, old, shoot: withSpec(completed), errors: [] };
+          : cluster.control.replace(resources.shoots, shoot, options));
+        // The server removes operations such as `reconcile` when it accepts them.
+        const annotations = { ...withSpec(completed).metadata?.annotations, ...shoot.metadata?.annotations };
+        return { namespace, old, shoot: { ...completed, metadata: { ...completed.metadata, annotations } }, errors: [] };
       } catch (error) {
         if (!isKubeError(error)) throw error;
         if (error.code === 409 && attempt < attempts) continue;

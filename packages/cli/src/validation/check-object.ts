@@ -18,6 +18,7 @@ import {
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { type CheckedKind, kindError, kindOf } from '../files/kinds.js';
+import { changedShoot } from '../shoots/apply.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
 
@@ -73,7 +74,7 @@ export function checkObject(object: Plain, old: Plain | undefined, profiles: Pro
   }
   if (kind === 'Shoot') {
     const cloudProfile = profiles?.ofShoot(object);
-    const { allowed, errors, unresolved, old: completed } = reviewShoot({ old, shoot: object, cloudProfile }, options);
+    const { allowed, errors, unresolved, old: completed } = reviewShoot({ old, shoot: changedShoot(old, object), cloudProfile }, options);
     const warnings = (allowed ? ((object as unknown as Shoot).spec?.provider?.workers ?? []) : [])
       .filter(({ updateStrategy }) => updateStrategy?.includes('InPlace'))
       .flatMap(({ name, machineControllerManager }) => drainLimitWarnings(`pool ${name}`, machineControllerManager));

@@ -55,6 +55,35 @@ describe('impact with a garden', () => {
     expect(body).not.toContain('testing');
   });
 
+  describe('after kubectl apply', () => {
+    const manifest = shoot({ kubernetes: { version: '1.33.4', kubeProxy: { mode: 'IPVS' } } });
+    const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(manifest) };
+    const added = { hibernation: { enabled: true }, systemComponents: { nodeLocalDNS: { enabled: true } }, fromNewerGardener: true };
+    const applied = { ...manifest, metadata: { ...stored.metadata, annotations }, spec: { ...manifest.spec, ...added } };
+
+    it('sends what Gardener wrote back to it', async () => {
+      const { requests } = await withGarden([applied, applied], 'impact', '-f', [manifest]);
+      expect(requests[1]?.line).toMatch(/^PUT /);
+      expect(JSON.parse(requests[1]?.body ?? '')).toMatchObject({ metadata: { resourceVersion: '7' }, spec: applied.spec });
+    });
+
+    it('does not blame a refusal on what Gardener wrote', async () => {
+      const { code, stdout } = await withGarden([applied, failure(403, 'Forbidden', 'quota exceeded')], 'impact', '-f', [manifest]);
+      expect(code).toBe(1);
+      expect(stdout).not.toMatch(/hibernation|nodeLocalDNS/);
+    });
+
+    it.each([
+      ['impact', '--new'],
+      ['validate', '-f'],
+    ])('%s keeps it with files too, unless it was taken out of a copy', async (command, flag) => {
+      const kept = await withFiles(command, flag, [manifest], '--old', [applied]);
+      expect(kept).toMatchObject({ code: 0, stdout: expect.not.stringMatching(/hibernation|nodeLocalDNS/) });
+      const removed = await withFiles(command, flag, [{ ...applied, spec: manifest.spec }], '--old', [applied]);
+      expect(removed.code).toBe(1);
+    });
+  });
+
   it('names an operation that the server has consumed', async () => {
     const manifest = { ...stored, metadata: { ...stored.metadata, annotations: { 'gardener.cloud/operation': 'reconcile' } } };
     expect((await withGarden([stored, stored], 'impact', '-f', [manifest])).stdout).toContain('reconcile: effect not known');
