@@ -14,6 +14,7 @@ import {
   type Settings,
 } from './input.js';
 import { capabilitiesIn, imageArchitectures, type Capabilities } from './machine-types.js';
+import { withProviderFlavors } from './provider-flavors.js';
 import { lifeCycleDefects, lifeCycleOf, meetsConstraint, type Expirable } from './versions.js';
 
 /** Whether, and from where, an image version can be reached in place. */
@@ -165,7 +166,7 @@ export const kubernetesOffersIn = (profile: unknown): readonly KubernetesOffer[]
 export function readImageCatalog(profile: unknown, { vocabulary }: Pick<Settings, 'vocabulary'>): ImageCatalog {
   const read = createReader();
   const path = fieldPath('spec');
-  const spec = read.object(memberAt(membersOf(profile), 'spec'), path);
+  const spec = read.object(memberAt(withProviderFlavors(profile), 'spec'), path);
   const capabilities = capabilitiesIn(profile);
   const images = read
     .list(spec, path, 'machineImages')

@@ -1,6 +1,7 @@
 import { findImageVersion, type ImageVersion, type KubernetesOffer } from './cloud-profile.js';
 import { createReader, memberAt } from './input.js';
 import { byName, capabilitiesIn, machineTypesIn, type MachineTypes } from './machine-types.js';
+import { withProviderFlavors } from './provider-flavors.js';
 
 /** The zones of a region by name. */
 export type Zones = ReadonlyMap<string, unknown>;
@@ -23,6 +24,7 @@ export function offersIn(cloudProfile: unknown, region: string): Offers {
   // What is wrong in the profile is not this Shoot's fault.
   const read = createReader();
   const capabilities = capabilitiesIn(cloudProfile);
+  const flavored = withProviderFlavors(cloudProfile);
   const images = new Map<string, Map<string, ImageVersion | undefined>>();
   return {
     cloudProfile,
@@ -31,8 +33,7 @@ export function offersIn(cloudProfile: unknown, region: string): Offers {
     zones: byName(memberAt(regions.get(region), 'zones')),
     findImage: (name, version) => {
       const versions = images.get(name) ?? new Map<string, ImageVersion | undefined>();
-      if (!versions.has(version))
-        images.set(name, versions.set(version, findImageVersion(cloudProfile, name, version, read, capabilities)));
+      if (!versions.has(version)) images.set(name, versions.set(version, findImageVersion(flavored, name, version, read, capabilities)));
       return versions.get(version);
     },
   };

@@ -1,6 +1,7 @@
 import { toPlain, type CloudProfile, type Input, type NamespacedCloudProfile } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
+import { withProviderFlavors } from './provider-flavors.js';
 import { instantOf } from './versions.js';
 
 /** The parent's entries in their order, then the new ones. */
@@ -80,7 +81,8 @@ const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unk
 
 /**
  * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine types, volume types and limits. The
- * result has the metadata of the NamespacedCloudProfile. `providerConfig`, which provider extensions merge, is the parent's.
+ * result has the metadata of the NamespacedCloudProfile. `providerConfig`, which provider extensions merge, is the parent's. The
+ * image flavors in the project's own `providerConfig` are copied to its image versions.
  *
  * ```ts
  * admitShoot({ operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) }, { now });
@@ -91,8 +93,9 @@ export function mergeCloudProfile(parent: Input<CloudProfile>, namespaced: Input
   warnOfKind(parent, 'CloudProfile');
   warnOfKind(namespaced, 'NamespacedCloudProfile');
   const inherited = membersOf(memberAt(parent, 'spec'));
+  const flavored = withProviderFlavors(namespaced, parent);
   const merged = Object.entries(mergers).flatMap(([name, merge]) => {
-    const own = memberAt(namespaced, 'spec', name);
+    const own = memberAt(flavored, 'spec', name);
     return own === undefined ? [] : [[name, merge(memberAt(inherited, name), own)] as const];
   });
   return toPlain<CloudProfile>({

@@ -3,6 +3,7 @@ import { type ImageCatalog, type ImageVersion, type KubernetesEntry, readImageCa
 import { type InputProblems, memberAt, type Settings, settingsOf, type ValidationOptions } from './input.js';
 import { type Capabilities, capabilitiesIn } from './machine-types.js';
 import { definingFieldsOf, mergeCloudProfile } from './profile-overrides.js';
+import { withProviderFlavors } from './provider-flavors.js';
 import { semanticallyEqual } from './semantic-equality.js';
 import type { Expirable } from './versions.js';
 
@@ -89,11 +90,11 @@ export function namespacedProfileState(
 ): NamespacedProfileState & KubernetesOverrides & VersionLists {
   const settings = settingsOf(options);
   const isUpdate = isGiven(request.old);
-  const own = readImageCatalog(request.profile, settings);
+  const own = readImageCatalog(withProviderFlavors(request.profile, request.parent), settings);
   const { versions, kubernetes, defects, contradictions } = own;
   const merged = mergeCloudProfile(request.parent as CloudProfile, request.profile as NamespacedCloudProfile);
   const parent = readImageCatalog(request.parent, settings);
-  const old = readImageCatalog(request.old, settings);
+  const old = readImageCatalog(withProviderFlavors(request.old, request.parent), settings);
   const stored = readImageCatalog(
     isUpdate && mergeCloudProfile(request.parent as CloudProfile, request.old as NamespacedCloudProfile),
     settings,
