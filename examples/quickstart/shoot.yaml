@@ -10,6 +10,7 @@ metadata:
 spec:
   cloudProfile:
     name: metal
+  credentialsBindingName: metal
   region: dc-west
   kubernetes:
     version: 1.35.4

@@ -53,8 +53,10 @@ export const storedShoot: Shoot = {
   metadata: { name: 'demo', namespace: 'garden-dev', generation: 1 },
   spec: {
     cloudProfile: { name: 'metal' },
+    credentialsBindingName: 'metal',
     region: 'dc-west',
     kubernetes: { version: '1.35.4' },
+    networking: { type: 'calico' },
     provider: {
       type: 'metal',
       workers: [

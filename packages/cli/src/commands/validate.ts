@@ -110,7 +110,7 @@ function lineOf(call: Call, object: FileObject, { errors, depth, note, warnings 
 const limits = [
   [
     /^shoot\//,
-    "a Shoot's metadata, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server",
+    "a Shoot's metadata, credentials binding, networking, DNS, control plane, schedules, extensions and provider configs; run impact -f FILE to check these on the server",
   ],
   [
     /^(namespaced)?cloudprofile\//,
