@@ -1,3 +1,4 @@
+import { resources } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import {
   type CallOptions,
@@ -6,12 +7,15 @@ import {
   createServerClock,
   inClusterNamespace,
   type KubeClient,
+  MissingAccessError,
   type RequestFacts,
+  type Resource,
 } from '@gardener-inplace/kube-runtime';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
+import { ifVisible, isHidden } from './visible.js';
 
 /** The clusters that a command talks to; they are one, unless machines and nodes live apart. */
 export interface Cluster {
@@ -27,8 +31,20 @@ export interface Cluster {
   readonly now: () => string;
 }
 
+/** For work on nodes or machines. If it fails because the kubeconfig is that of a garden, the error says so. */
+export const withCluster: typeof withAnyCluster = (call, work, observe) =>
+  withAnyCluster(
+    call,
+    (cluster) =>
+      work(cluster).catch(async (error: unknown) => {
+        if (mayComeFromGarden(error)) await refuseGarden(cluster);
+        throw error;
+      }),
+    observe,
+  );
+
 /** Opens the clusters, does the work and closes them, whatever happens. */
-export async function withCluster<T>(
+export async function withAnyCluster<T>(
   call: Call,
   work: (cluster: Cluster) => Promise<T>,
   observe?: (facts: RequestFacts) => void,
@@ -56,6 +72,35 @@ export async function withCluster<T>(
   } finally {
     await Promise.all(opened.map((client) => client.close()));
   }
+}
+
+/** Whether a command fails like this in a garden. */
+const mayComeFromGarden = (error: unknown): boolean =>
+  isHidden(error) ||
+  error instanceof MissingAccessError ||
+  (error instanceof Problem && ['NODE_UNKNOWN', 'POOL_UNKNOWN', 'NO_MACHINES'].includes(error.code));
+
+/** A test cluster has the API group core.gardener.cloud too, but also nodes or machines. Every user of a garden may list CloudProfiles. */
+async function isGarden({ control, target, namespace, options }: Cluster): Promise<boolean> {
+  const shows = async (client: KubeClient, resource: Resource): Promise<boolean> =>
+    Boolean((await ifVisible(client.list(resource, { ...options, namespace, limit: 1 })))?.items.length);
+  if (await shows(target, resources.nodes)) return false;
+  if (!(await shows(target, resources.cloudProfiles)) && !(await shows(target, resources.shoots))) return false;
+  return control !== target || !(await shows(target, resources.machineDeployments));
+}
+
+/**
+ * Costs requests, so call it only once a command has failed or found no nodes.
+ *
+ * @throws Problem `USAGE` if the cluster that should have the nodes is a garden.
+ */
+export async function refuseGarden(cluster: Cluster): Promise<void> {
+  if (!(await isGarden(cluster).catch(() => false))) return;
+  throw new Problem('USAGE', {
+    where: cluster.control === cluster.target ? 'kubeconfig' : '--target-kubeconfig',
+    detail: 'this cluster is a garden: it stores Shoots (core.gardener.cloud), but not their nodes',
+    help: "use the Shoot's kubeconfig, or the seed's for a command that needs machines; the garden's is for impact and next",
+  });
 }
 
 const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({

@@ -2,7 +2,7 @@ import { type Machine, type MachineDeployment, type MachineSet, type Node, type 
 import type { leadersOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools, MachineObjects, NeededPods } from '../pools/find-pool.js';
-import { withCluster } from './cluster.js';
+import { refuseGarden, withCluster } from './cluster.js';
 import { withLister } from './lists.js';
 import { readLeaders } from './programs.js';
 import { readPools, readVisiblePools } from './read-pools.js';
@@ -28,6 +28,7 @@ export const machinesFromCluster = (call: Call): Promise<MachineObjects> =>
         list<MachineSet>(control, resources.machineSets, { namespace }),
         list<Machine>(control, resources.machines, { namespace }),
       ]);
+      if (deployments.length === 0) await refuseGarden(cluster);
       return { deployments, machineSets, machines };
     }),
   );
@@ -41,6 +42,7 @@ export const nodesFromCluster = (
     withLister(cluster, call.stderr, async (list) => {
       const { target } = cluster;
       const [nodes, pods] = await Promise.all([list<Node>(target, resources.nodes), wantsPods ? list<Pod>(target, resources.pods) : []]);
+      if (nodes.length === 0) await refuseGarden(cluster);
       return { nodes, pods };
     }),
   );

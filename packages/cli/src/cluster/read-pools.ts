@@ -20,7 +20,7 @@ import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { poolsByKind } from '../pools/kinds/kinds.js';
 import { Problem } from '../problem/problem.js';
 import type { Output } from '../run-options.js';
-import type { Cluster } from './cluster.js';
+import { type Cluster, refuseGarden } from './cluster.js';
 import { type Lister, podSource, withLister } from './lists.js';
 import { listPoolLeases, readConductorLeases, withFacts } from './pool-facts.js';
 import { ifVisible, isHidden } from './visible.js';
@@ -106,6 +106,7 @@ async function load(
     list<Node>(target, resources.nodes),
     needed === 'none' ? [] : mayFail(list<PodDisruptionBudget>(target, resources.podDisruptionBudgets)),
   ]);
+  if (nodes.length === 0) await refuseGarden(cluster);
   const inPlace = { inPlacePools: plain.items, areInPlacePoolsHidden: plain.refusal !== undefined };
   const listed = { deployments: deployments ?? [], machineSets, machines, nodes, ...inPlace };
   const { withMachines, nodesAlone } = poolsByKind(listed, deployments !== undefined);

@@ -3,7 +3,7 @@ import { type ConductorOptions, runConductor } from '@gardener-inplace/controlle
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
 import { type Blocker, checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
 import { conductorLease, readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
-import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { type Cluster, refuseGarden, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';
 import { isPoolName } from '../conductor/access.js';
@@ -135,6 +135,7 @@ const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): Kub
 async function requireRollable(call: Call, cluster: Cluster, pool: string, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
   const names = plan.nodes.map(({ name }) => name);
   await requireManual(call, cluster, pool, names);
+  if (names.length === 0) await refuseGarden(cluster);
   if (names.length === 0) await refuseOtherKinds(call, cluster, pool);
   if (call.flags.follow) return;
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);

@@ -17,7 +17,7 @@ import {
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
-import type { Cluster } from '../cluster/cluster.js';
+import { type Cluster, refuseGarden } from '../cluster/cluster.js';
 import { listPoolLeases } from '../cluster/pool-facts.js';
 import { ifVisible, isHidden } from '../cluster/visible.js';
 import type { Call } from '../command-line/command.js';
@@ -75,8 +75,10 @@ export async function outlastRestart<T>(
       const mayPass = isMissing || (isKubeError(error) && retryFor(error).kind !== 'never');
       const left = end - systemClock.monotonic();
       if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true) throw error;
-      if (isMissing || (isKubeError(error) && error.code === 403))
+      if (isMissing || (isKubeError(error) && error.code === 403)) {
+        await refuseGarden(cluster);
         await requireRights(cluster, pool, policy, { patienceMilliseconds: left, onFailure });
+      }
       if (!isMissing) onFailure(error);
       await sleep(systemClock, retryMilliseconds, cluster.options.signal);
     }

@@ -1,7 +1,7 @@
 import { type InPlacePool, type MachineDeployment, marks, type Node, resources, type Shoot } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type KubeClient, type KubeObject, listAll, type Resource } from '@gardener-inplace/kube-runtime';
-import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
 import { kubeconfigContexts } from '../cluster/context-namespace.js';
 import { listPoolLeases } from '../cluster/pool-facts.js';
 import { ifVisible } from '../cluster/visible.js';
@@ -18,21 +18,21 @@ import { poolsIn } from '../pools/kinds/kinds.js';
 export async function namesOf(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
   if (kinds.includes('CONTEXT')) return (await kubeconfigContexts(call)).names;
   if (kinds.includes('NAMESPACE'))
-    return withCluster(call, async (each) => (await list(each, each.control, resources.namespaces)).map(nameOf));
+    return withAnyCluster(call, async (each) => (await list(each, each.control, resources.namespaces)).map(nameOf));
   // `path` reads files only, and its pools are those of a Shoot.
   if (kinds.includes('SHOOT') || call.command === 'path') {
     const shoots = await readShoots(call);
     return kinds.includes('POOL') ? shoots.flatMap(({ spec }) => spec.provider?.workers ?? []).map(({ name }) => name) : shoots.map(nameOf);
   }
   const { filename } = call.flags;
-  const objects = await (filename ? readPoolObjects(call, filename) : withCluster(call, (each) => readCluster(each, kinds)));
+  const objects = await (filename ? readPoolObjects(call, filename) : withAnyCluster(call, (each) => readCluster(each, kinds)));
   const { pools } = poolsIn({ ...objects, machineSets: [], machines: [] });
   return [...(kinds.includes('POOL') ? pools.map(({ name }) => name) : []), ...(kinds.includes('NODE') ? objects.nodes.map(nameOf) : [])];
 }
 
 async function readShoots(call: Call): Promise<readonly Shoot[]> {
   const { filename = call.command === 'path' ? [] : undefined } = call.flags;
-  if (filename === undefined) return withCluster(call, (each) => list<Shoot>(each, each.control, resources.shoots, each.namespace));
+  if (filename === undefined) return withAnyCluster(call, (each) => list<Shoot>(each, each.control, resources.shoots, each.namespace));
   return (await readFiles(call, filename)).flatMap(({ value }) => (value['kind'] === 'Shoot' ? (value as unknown as Shoot) : []));
 }
 

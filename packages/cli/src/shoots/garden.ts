@@ -1,7 +1,7 @@
 import { type CloudProfile, type NamespacedCloudProfile, resources, type Shoot } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { asUpdateOf, type FieldError } from '@gardener-inplace/validation';
-import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { Problem } from '../problem/problem.js';
 import { appliedTo } from './apply.js';
@@ -25,7 +25,7 @@ const attempts = 5;
 
 /** Lets the server complete and judge a manifest. Nothing is stored. */
 export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRun> =>
-  withCluster(call, async (cluster) => {
+  withAnyCluster(call, async (cluster) => {
     const namespace = manifest.metadata?.namespace || (cluster.namespace ?? 'default');
     const placed = { ...manifest, metadata: { ...manifest.metadata, namespace } };
     const options = { ...cluster.options, dryRun: true, fieldValidation: 'Strict' } as const;
@@ -52,7 +52,7 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
   });
 
 export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
-  withCluster(call, async (cluster) => {
+  withAnyCluster(call, async (cluster) => {
     const namespace = cluster.namespace ?? 'default';
     const shoot = await storedShoot(cluster, namespace, name);
     if (shoot === undefined) throw notInGarden(namespace, name, 'there is no such Shoot');
@@ -60,7 +60,7 @@ export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
   });
 
 export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
-  withCluster(call, (cluster) => profileOf(cluster, shoot));
+  withAnyCluster(call, (cluster) => profileOf(cluster, shoot));
 
 const storedShoot = ({ control, options }: Cluster, namespace: string, name: string): Promise<Shoot | undefined> =>
   control
