@@ -84,6 +84,8 @@ interface NodeSettings {
   readonly wantedTaints?: unknown;
   /** machine-controller-manager has given the nodes of its set the `PreferNoSchedule` taint. */
   readonly isTaintedByManager?: boolean | undefined;
+  /** It needs that taint for as long as it is outdated: gardenlet fails a Shoot's reconciliation over an outdated node without it. */
+  readonly staysTainted?: boolean | undefined;
 }
 
 const noMarks = readMarks({});

@@ -122,16 +122,19 @@ describe.each([
     pool.settle();
     expect(marksOn(pool.second())).toEqual(clean);
   });
+});
 
-  it('is off while the node is set aside', () => {
-    const pool = create();
-    const after = (isSet: boolean) => {
-      pool.setAside(isSet);
-      pool.settle();
-      return marksOn(pool.second());
-    };
-    expect([true, false, true].map(after)).toEqual([suspended, ours, suspended]);
-  });
+it.each([
+  ['loses the taint in a pool without Machines', withoutMachines, suspended],
+  ['keeps the taint in a pool with Machines, so that gardenlet does not wait for its config', withMachines, ours],
+])('a node that is set aside %s', (_, create, aside) => {
+  const pool = create();
+  const after = (isSet: boolean) => {
+    pool.setAside(isSet);
+    pool.settle();
+    return marksOn(pool.second());
+  };
+  expect([true, false, true].map(after)).toEqual([aside, ours, aside]);
 });
 
 describe('with Machines', () => {

@@ -66,6 +66,7 @@ export function machineNodeOf(view: PoolView, member: Member): MachineNode | und
       problemConditions: machine.spec.nodeConditions,
       wantedTaints: spec.template.spec.nodeTemplate?.spec?.taints,
       isTaintedByManager: member.set.metadata?.annotations?.[marks.preferNoSchedule] !== undefined,
+      staysTainted: true,
     },
   });
 }
