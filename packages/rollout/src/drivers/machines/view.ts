@@ -245,3 +245,7 @@ function viewMember(
     zone: node?.metadata?.labels?.[marks.zone] ?? '',
   };
 }
+
+/** An object that cannot be read is missing from the snapshot, and it may be the last Machine. */
+export const showsAllMachines = ({ unreadable }: PoolView): boolean =>
+  !unreadable.some(({ object }) => /^(Machine|MachineSet)\/|^machine(s|Sets)$/.test(object));

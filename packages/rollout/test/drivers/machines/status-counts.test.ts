@@ -40,6 +40,17 @@ const replicasOfSets = ({ world }: PoolDriver) => world.snapshot().machineSets.m
 const setPhase = ({ world }: PoolDriver, machine: string, phase: string): void =>
   world.change('machines', machine, { status: { currentStatus: { phase } } });
 
+it('a pool that wakes up does not reuse the names of its deleted machines', () => {
+  const pool = poolAtRest({ nodes: 1 });
+  const namesAt = (replicas: number, step: number) => {
+    pool.patchDeployment({ metadata: { generation: 3 + step }, spec: { replicas } });
+    pool.settle();
+    return pool.world.snapshot().machines.map(({ metadata }) => metadata?.name);
+  };
+  const names = [0, 2, 0, 2].flatMap(namesAt);
+  expect(new Set(names).size).toBe(4);
+});
+
 describe('a machine counts until it is gone', () => {
   it.each([
     ['a scale-down', 'machinedeployments', 'pool-z1', { spec: { replicas: 2 } }, { updatedReplicas: 3, availableReplicas: 2 }],
@@ -65,6 +76,17 @@ describe('a machine counts until it is gone', () => {
     settleWithSlowProvider(pool);
     expect(statusOf(pool)).toMatchObject({ replicas: 3, updatedReplicas: 1, availableReplicas: 0 });
     expect(replicasOfSets(pool)).toEqual([2, 1]);
+  });
+
+  it.each([
+    ['machines', 'machine-01'],
+    ['machinesets', undefined],
+  ])('also if one of the %s cannot be read', (resource, name) => {
+    const pool = poolAtRest({ nodes: 1 });
+    pool.world.change(resource, name ?? pool.world.snapshot().machineSets[0]?.metadata?.name ?? '', { spec: null });
+    pool.patchDeployment({ spec: { replicas: 0 } });
+    pool.settle();
+    expect(statusOf(pool).replicas).toBe(1);
   });
 
   it('beside its replacement', () => {

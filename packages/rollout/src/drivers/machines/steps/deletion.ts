@@ -4,7 +4,7 @@ import type { Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
 import { controllerUidOf, finalizer, hasFinalizer, isDeleted } from '../ownership.js';
 import { formerHolders } from '../record.js';
-import type { PoolView } from '../view.js';
+import { type PoolView, showsAllMachines } from '../view.js';
 import { deletion, deploymentPatch, setPatch, unchanged } from '../writes.js';
 
 /**
@@ -18,8 +18,7 @@ export function planDeletion({ view }: StepContext): readonly Decision[] {
   const deleted = deployments.filter(isDeleted);
   const sets = machineSets.filter((set) => isDeleted(set) || deleted.some((deployment) => owns(deployment, set)));
   if (deleted.length === 0 && sets.length === 0) return [];
-  // An object that cannot be read is missing from the snapshot, and it may be the last Machine.
-  const isComplete = !view.unreadable.some(({ object }) => /^(Machine|MachineSet)\/|^machine(s|Sets)$/.test(object));
+  const isComplete = showsAllMachines(view);
   const isEmpty = (set: MachineSet): boolean => isComplete && !machines.some((machine) => controllerUidOf(machine) === set.metadata?.uid);
   const setsOf = (deployment: MachineDeployment): readonly MachineSet[] => sets.filter((set) => owns(deployment, set));
   // The pool's record is handed over first.

@@ -87,12 +87,18 @@ const mayGrow = ({ metadata }: MachineSet): boolean =>
 const hasMoveInFlight = (deployment: DeploymentView): boolean =>
   deployment.sets.some((set) => (set.spec.replicas ?? 0) !== numberOwned(deployment, set));
 
+/**
+ * Each generation of a deployment has its own names. Otherwise the machines of a Shoot that wakes up would be named like the deleted ones,
+ * and inherit what refers to those by name, such as local volumes and certificates.
+ */
+const firstOrdinal = ({ object }: DeploymentView): number => ((object.metadata?.generation ?? 1) - 1) * 100_000;
+
 /** Writes the set's size first. That conflicts if the machines were counted from a stale cache, so no machine is created twice. */
 function create(deployment: DeploymentView, set: MachineSet, count: number): readonly Decision[] {
   // A new machine must not reuse a name that is still on the autoscaler's deletion list.
   const taken = new Set([...deployment.members.map(({ machine }) => nameOf(machine)), ...deployment.scaledDown]);
   const names: string[] = [];
-  for (let ordinal = 0; names.length < count; ordinal += 1) {
+  for (let ordinal = firstOrdinal(deployment); names.length < count; ordinal += 1) {
     const name = machineNameOf(set, ordinal);
     if (!taken.has(name)) names.push(name);
     taken.add(name);

@@ -6,7 +6,7 @@ import { isFailedAndKept, type StepContext } from '../context.js';
 import { isLimitShared } from '../deployment-limits.js';
 import { controllerUidOf, setsOwnedBy } from '../ownership.js';
 import { isAutoPreserved } from '../preserved.js';
-import type { DeploymentView, Member } from '../view.js';
+import { type DeploymentView, type Member, showsAllMachines } from '../view.js';
 import { deploymentStatus, setStatus } from '../writes.js';
 
 /** The machines of each set of a deployment. Unlike the view, it includes sets that are being deleted. */
@@ -74,7 +74,8 @@ function setDecision(context: StepContext, deployment: DeploymentView, set: Mach
 
 function deploymentDecision(context: StepContext, deployment: DeploymentView, machines: MachinesBySet): readonly Decision[] {
   const { object, members, newSet, replicas } = deployment;
-  const existing = [...machines.values()].reduce((sum, { length }) => sum + length, 0);
+  const seen = [...machines.values()].reduce((sum, { length }) => sum + length, 0);
+  const existing = seen > 0 || showsAllMachines(context.view) ? seen : (object.status?.replicas ?? 0);
   const own = countsOf(existing, countOf(members, isRunning));
   const updatedReplicas = countOf(members, ({ set }) => set === newSet);
   const preserved = members.filter((member) => isFailedAndKept(context, member));
