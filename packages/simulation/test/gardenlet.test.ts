@@ -3,6 +3,7 @@ import {
   type Machine,
   type MachineClass,
   type MachineDeployment,
+  marks,
   type Node,
   type OperatingSystemConfig,
   resources,
@@ -46,8 +47,8 @@ let world: SimulatedWorld;
 let actors: readonly { readonly stopped: Promise<void> }[] = [];
 afterEach(() => world.stop(...actors));
 
-const start = async (): Promise<void> => {
-  world = await startWorld();
+const start = async (now = () => new Date()): Promise<void> => {
+  world = await startWorld({ now });
   const operatingSystem = () => ({ inPlaceUpdates: { osUpdate: { command: '/opt/update', args: ['1'] } } });
   actors = [startGardenlet({ control: world.client, target: world.client, technicalID, operatingSystem, log: silentLogger }, world.signal)];
 };
@@ -158,6 +159,50 @@ describe('the stand-in for gardenlet', () => {
     await tells('1: Processing', '1: Succeeded', '2: Processing');
     await reportUpdated();
     await tells('1: Processing', '1: Succeeded', '2: Processing', '2: Succeeded');
+  });
+
+  it.each([
+    ['waits for an outdated node', 'old', [], 'Processing'],
+    [
+      'does not wait for one with the taint of a rollout',
+      'old',
+      [{ key: marks.preferNoSchedule, effect: 'PreferNoSchedule' }],
+      'Succeeded',
+    ],
+    ['does not wait for an agent that reports no checksum', undefined, [], 'Succeeded'],
+  ] as const)('%s', async (_, checksum, taints, state) => {
+    await start();
+    const { metadata } = nodeNamed('n1', { [marks.nodeAgentSecretName]: 'gardener-node-agent-pool' });
+    const annotations = checksum === undefined ? {} : { [marks.appliedChecksum]: checksum };
+    await world.client.create<Node>(resources.nodes, { metadata: { ...metadata, annotations }, spec: { taints } });
+    await world.client.create(resources.shoots, shoot('1.35.4'));
+    await world.until(() => world.list(resources.machineDeployments).length === 2);
+    await reportUpdated();
+    await world.until(() => stored().status?.inPlaceUpdates === undefined);
+    expect(stored().status?.lastOperation?.state).toBe(state);
+  });
+
+  it.each([
+    ['waits for the old MachineSet after a change of the class', 1, 'Processing'],
+    ['stops waiting for it after five minutes', 6, 'Succeeded'],
+  ])('%s', async (_, classAgeMinutes, state) => {
+    let minutesAgo = 10;
+    await start(() => new Date(Date.now() - minutesAgo * 60_000));
+    await world.client.create(resources.shoots, shoot('1.35.4'));
+    await world.until(() => world.list(resources.machineDeployments).length === 2);
+    minutesAgo = classAgeMinutes;
+    const body = { spec: { kubernetes: { version: '1.36.2' } } };
+    await world.client.patch(resources.shoots, { namespace: 'garden-dev', name: 'demo' }, { type: 'merge', body });
+    await world.until(() => stored().status?.observedGeneration === 2);
+    await reportUpdated();
+    // The stand-in has judged the deployments' status once it has written the next generation's.
+    await world.client.patch(
+      resources.shoots,
+      { namespace: 'garden-dev', name: 'demo' },
+      { type: 'merge', body: { spec: { purpose: 'testing' } } },
+    );
+    await world.until(() => stored().status?.observedGeneration === 3);
+    expect(stored().status?.lastOperation?.state).toBe(state);
   });
 
   it('fails a hibernation whose deployments report no replicas while a machine exists', async () => {

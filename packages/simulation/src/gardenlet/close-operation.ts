@@ -7,7 +7,7 @@ import {
   type Shoot,
   type Worker,
 } from '@gardener-inplace/api';
-import { systemClock } from '@gardener-inplace/kube-runtime';
+import { type KubeObject, systemClock } from '@gardener-inplace/kube-runtime';
 import {
   clearPendingAfterWorkerReady,
   type DeploymentRollout,
@@ -17,6 +17,7 @@ import {
   rolloutAnswer,
 } from '@gardener-inplace/worker-pool';
 import type { Applied } from './apply-spec.js';
+import { areConfigsApplied } from './applied-configs.js';
 import { hibernationState, wantsHibernation } from './hibernation.js';
 import type { GardenletOptions } from './options.js';
 import { withConstraint, writeShootStatus } from './shoot-status.js';
@@ -47,9 +48,11 @@ export async function closeOperation(applied: Applied, options: GardenletOptions
   const recorded = await recordHashes(worker, hashes.value, control, signal);
   const released = releaseManualPools(clearPendingAfterWorkerReady(shoot), recorded);
   const after = released.ok ? released.value : shoot;
-  const written = await writeShootStatus(control, shoot, withOperation(constrained(withHibernated(after), now), state), signal);
-  await writeOperation(control, written, after, signal);
-  return true;
+  // gardenlet releases the pools first, and then waits for the nodes.
+  const isOver = await areConfigsApplied(options, signal);
+  const reported = withOperation(constrained(withHibernated(after), now), isOver ? 'Succeeded' : 'Processing');
+  await writeOperation(control, await writeShootStatus(control, shoot, reported, signal), after, signal);
+  return isOver;
 }
 
 type State = 'Processing' | 'Succeeded' | 'Failed';
@@ -61,7 +64,7 @@ async function stateOf(
 ): Promise<State> {
   if (isRemovingPools) return 'Processing';
   if (wantsHibernation(shoot)) return hibernationState(machineDeployments, options, signal);
-  const { done } = rolloutAnswer(await rolloutsOf(machineDeployments, options.control, options.technicalID, signal));
+  const { done } = rolloutAnswer(await rolloutsOf(machineDeployments, options, signal));
   return done ? 'Succeeded' : 'Processing';
 }
 
@@ -116,21 +119,30 @@ async function recordHashes(
   );
 }
 
+/** How long the Worker controller waits in the reconciliation that created a class. In the next one, the class is no longer new. */
+const workerWaitMilliseconds = 5 * 60_000;
+
+const createdAt = (object: KubeObject | undefined): number => Date.parse(object?.metadata?.creationTimestamp ?? '');
+
 async function rolloutsOf(
   deployments: readonly MachineDeployment[],
-  control: GardenletOptions['control'],
-  namespace: string,
+  { control, technicalID: namespace, clock = systemClock }: GardenletOptions,
   signal: AbortSignal,
 ): Promise<readonly DeploymentRollout[]> {
   const { items: sets } = await control.list<MachineSet>(resources.machineSets, { namespace, signal });
   const { items: machines } = await control.list<Machine>(resources.machines, { namespace, signal });
+  const { items: classes } = await control.list(resources.machineClasses, { namespace, signal });
   const ownedBy =
     (uid: string | undefined) =>
     ({ metadata }: MachineSet | Machine) =>
       metadata?.ownerReferences?.some((owner) => owner.uid === uid) === true;
   return deployments.map((machineDeployment) => {
     const machineSets = sets.filter(ownedBy(machineDeployment.metadata?.uid));
-    const old = machineSets.filter(({ spec }) => spec.template?.spec.class.name !== machineDeployment.spec.template.spec.class.name);
-    return { machineDeployment, machineSets, oldMachines: old.flatMap(({ metadata }) => machines.filter(ownedBy(metadata?.uid))) };
+    const className = machineDeployment.spec.template.spec.class.name;
+    const old = machineSets.filter(({ spec }) => spec.template?.spec.class.name !== className);
+    const oldMachines = old.flatMap(({ metadata }) => machines.filter(ownedBy(metadata?.uid)));
+    const classCreated = createdAt(classes.find(({ metadata }) => metadata?.name === className));
+    const isClassNew = classCreated > createdAt(machineDeployment) && clock.now() - classCreated < workerWaitMilliseconds;
+    return { machineDeployment, machineSets, oldMachines, isClassNew };
   });
 }
