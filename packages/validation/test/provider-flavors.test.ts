@@ -93,3 +93,11 @@ it.each<[string, object, unknown]>([
   const [version] = readImageCatalog(profile(spec), { vocabulary: 'shipped' }).versions;
   expect(version?.entry['capabilityFlavors']).toEqual(flavors);
 });
+
+it.each([
+  ['keeps its own flavors', withUefi, [uefi]],
+  ["takes the provider's for a version that was added without any", {}, [bios, arm]],
+])('a stored profile %s', (_title, spec, flavors) => {
+  const [version] = readImageCatalog({ ...profile(spec), metadata: { uid: '1' } }, { vocabulary: 'shipped' }).versions;
+  expect(version?.entry['capabilityFlavors']).toEqual(flavors);
+});

@@ -38,10 +38,14 @@ export function withProviderFlavors(profile: unknown, parent: unknown = profile)
   const images = entriesOf(memberAt(spec, 'machineImages'));
   if (provided.size === 0 || images.length === 0 || capabilitiesIn(parent).size === 0) return profile;
   const type = memberAt(parent, 'spec', 'type');
+  // Gardener goes by the flavors that it has stored, whatever the extension did.
+  const isStored = memberAt(profile, 'metadata', 'uid') !== undefined;
   const versionOf = (entry: unknown): string => textOf(memberAt(entry, 'version')) ?? '';
   const machineImages = images.map((image) => {
     const entries = groupBy(entriesOf(memberAt(provided.get(textOf(memberAt(image, 'name')) ?? ''), 'versions')), versionOf);
-    const versions = entriesOf(memberAt(image, 'versions')).map((each) => withFlavors(each, entries.get(versionOf(each)) ?? [], type));
+    const versions = entriesOf(memberAt(image, 'versions')).map((each) =>
+      isStored && flavorsOf(each).length > 0 ? each : withFlavors(each, entries.get(versionOf(each)) ?? [], type),
+    );
     return versions.length === 0 ? image : { ...membersOf(image), versions };
   });
   return { ...membersOf(profile), spec: { ...spec, machineImages } };
