@@ -1,6 +1,6 @@
 import type { Shoot } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
-import { appliedTo } from '../src/shoots/apply.js';
+import { appliedTo, changedShoot } from '../src/shoots/apply.js';
 
 const key = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -83,4 +83,16 @@ it("merges the metadata, and keeps the server's own", () => {
 it.each(['', '{', '[]'])('merges nothing if the last applied configuration is %j', (text) => {
   const spec = { kubernetes: { version: '1.35.4' }, provider: { type: 'metal' } };
   expect(appliedTo({ metadata: { annotations: { [key]: text } }, spec }, { spec })).toBeUndefined();
+});
+
+it("leaves a file's pools at their indexes, where errors point to", () => {
+  const shootWith = (...workers: readonly object[]) => ({
+    spec: {
+      kubernetes: { version: '1.35.4' },
+      provider: { type: 'metal', workers: workers.map((pool) => ({ ...pool, machine: { type: 'large' } })) },
+    },
+  });
+  const manifest = shootWith(b, c);
+  const stored = { ...shootWith(a, b, c), metadata: { annotations: { [key]: JSON.stringify(manifest) } } };
+  expect(changedShoot(stored, manifest)).toMatchObject(shootWith(b, c, a));
 });

@@ -132,5 +132,15 @@ export function changedShoot(old: unknown, manifest: unknown): unknown {
   if (lastAppliedText(old) === '' || lastAppliedText(manifest) !== '') return manifest;
   const isReadable = (shoot: unknown): shoot is Shoot => checkStructure('Shoot', shoot, { unknownFields: 'ignore' }).length === 0;
   if (!isReadable(old) || !isReadable(manifest)) return manifest;
-  return appliedTo(knownPartOf(old), manifest) ?? manifest;
+  const applied = appliedTo(knownPartOf(old), manifest);
+  return applied === undefined ? manifest : withOwnPoolsFirst(applied, manifest);
+}
+
+/** An error names a pool by its index, which must lead to the right line of the manifest. */
+function withOwnPoolsFirst(applied: Shoot, manifest: Shoot): Shoot {
+  const { provider } = applied.spec;
+  if (provider?.workers === undefined) return applied;
+  const names = new Set(manifest.spec?.provider?.workers?.map(({ name }) => name));
+  const workers = provider.workers.toSorted((a, b) => Number(names.has(b.name)) - Number(names.has(a.name)));
+  return { ...applied, spec: { ...applied.spec, provider: { ...provider, workers } } };
 }

@@ -3,6 +3,7 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { asUpdateOf, type FieldError } from '@gardener-inplace/validation';
 import { type Cluster, withAnyCluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { appliedTo } from './apply.js';
 import { profileReference } from './profiles.js';
@@ -23,6 +24,10 @@ export interface DryRun {
 /** gardenlet updates the status of a Shoot every few seconds while it reconciles. */
 const attempts = 5;
 
+const notMergedNote =
+  'note: the stored Shoot has no readable last applied configuration, so what the manifest leaves out counts as removed. ' +
+  'kubectl apply would keep it.';
+
 /** Lets the server complete and judge a manifest. Nothing is stored. */
 export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRun> =>
   withAnyCluster(call, async (cluster) => {
@@ -31,8 +36,10 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
     const options = { ...cluster.options, dryRun: true, fieldValidation: 'Strict' } as const;
     for (let attempt = 1; ; attempt += 1) {
       const old = await storedShoot(cluster, namespace, name);
+      const applied = old && appliedTo(old, placed);
+      if (old !== undefined && applied === undefined && attempt === 1) writeLine(call.stderr, notMergedNote);
       // Sent as an update, because a patch would need one more right.
-      const shoot = old === undefined ? placed : (appliedTo(old, placed) ?? asUpdateOf(old, placed));
+      const shoot = old === undefined ? placed : (applied ?? asUpdateOf(old, placed));
       try {
         const completed = await (old === undefined
           ? cluster.control.create<Shoot>(resources.shoots, shoot, options)

@@ -67,6 +67,15 @@ describe('impact with a garden', () => {
       expect(JSON.parse(requests[1]?.body ?? '')).toMatchObject({ metadata: { resourceVersion: '7' }, spec: applied.spec });
     });
 
+    it.each([
+      ['is missing', stored, true],
+      ['is damaged', { ...applied, metadata: { ...stored.metadata, annotations: { [Object.keys(annotations)[0] ?? '']: '{' } } }, true],
+      ['is intact', applied, false],
+    ])('says that it cannot merge only if it cannot: the last applied configuration %s', async (_, old, isSaid) => {
+      const { stderr } = await withGarden([old, old], 'impact', '-f', [manifest]);
+      expect(stderr.includes('kubectl apply would keep it')).toBe(isSaid);
+    });
+
     it('does not blame a refusal on what Gardener wrote', async () => {
       const { code, stdout } = await withGarden([applied, failure(403, 'Forbidden', 'quota exceeded')], 'impact', '-f', [manifest]);
       expect(code).toBe(1);

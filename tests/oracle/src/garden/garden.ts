@@ -108,7 +108,7 @@ async function impact(...words: readonly string[]) {
   let printed = '';
   const output = { write: (text: string) => (printed += text) };
   const code = await run(['impact', '-o', 'wide', ...words], { stdout: output, stderr: output, env: {} });
-  return { printed, verdict: `${code} ${printed.split('\n')[1]}` };
+  return { printed, verdict: `${code} ${printed.split('\n').filter((line) => !line.startsWith('note:'))[1]}` };
 }
 
 async function play(program: string, folder: string, each: Case): Promise<Outcome> {
