@@ -48,6 +48,7 @@ async function prepare(client: KubeClient): Promise<void> {
   }
   const { shoots, pods } = resources;
   await client.create(shoots, objectOf(shoots, 'operated', { a: 1 }, { annotations: { [operations.annotation]: 'retry' } }));
+  await client.create(shoots, objectOf(shoots, 'several', { a: 1 }, { annotations: { [operations.annotation]: 'retry; maintain' } }));
   await client.create(pods, objectOf(pods, 'pending', { containers: [container] }));
   for (const name of ['bound', 'leaving'])
     await client.create(pods, objectOf(pods, name, { nodeName: 'n1', containers: [container] }, { finalizers }));
@@ -82,6 +83,8 @@ function writesOf(client: KubeClient): readonly Write[] {
     ['an operation', 'is sent', patch(shoots, 'plain', annotated({ [operations.annotation]: 'retry' }))],
     ['another operation', 'is sent', patch(shoots, 'operated', annotated({ [operations.annotation]: 'maintain' }))],
     ['an operation for maintenance', 'is sent', patch(shoots, 'operated', annotated({ [operations.maintenanceAnnotation]: 'retry' }))],
+    ['the same operations in another order', 'passes', patch(shoots, 'several', annotated({ [operations.annotation]: 'maintain;retry' }))],
+    ['one more operation', 'is sent', patch(shoots, 'operated', annotated({ [operations.annotation]: 'retry;maintain' }))],
     ['a label beside an operation', 'passes', patch(shoots, 'operated', label)],
     ['removing an operation', 'passes', patch(shoots, 'operated', annotated({ [operations.annotation]: null }))],
     ['a label of a pod', 'passes', patch(pods, 'bound', label)],
