@@ -13,7 +13,7 @@ import { node, reporterTo, stage } from './stage.mjs';
 import { test, testAll, testMatrix } from './test.mjs';
 
 /** These start clusters. If they fail, the ends of the programs' logs are printed. */
-const withClusters = ['e2e', 'interop', 'server-conformance', 'docs'];
+const withClusters = ['e2e', 'interop', 'garden', 'server-conformance', 'docs'];
 
 const launch = (name, file, args, quiet = false, flags = []) => {
   const run = (env) => node([...flags, inRoot(file), ...args], { stdio: 'inherit', env });
@@ -54,6 +54,7 @@ const singles = {
   years: { about: 'seeded years of weekly kernels, in which no alarm is answered', run: program('years', 'tests/mixed-clusters') },
   oracle: { about: "our answers against those of upstream's Go libraries", run: program('oracle', 'tests/oracle') },
   'server-conformance': { about: 'test-cluster against a real kube-apiserver', run: suite('server-conformance') },
+  garden: { about: "a Shoot's life and our predictions, in a real Gardener", run: suite('garden') },
   'agent-crashes': { about: 'the node agent, killed at every step', run: suite('agent-crashes') },
   'node-matrix': {
     about: 'all tests of jest, on the other supported versions of Node',

@@ -73,6 +73,13 @@ export const suites = [
     builds: [controlPlane, gardener],
   },
   {
+    name: 'garden',
+    after: '`admission`, `validation`, `impact`, `next`, the status of machines',
+    command: 'npm run check -- garden',
+    needs: 'Go',
+    builds: [controlPlane, goBuild('build a garden', 'npm run check -- garden --build')],
+  },
+  {
     name: 'server-conformance',
     after: '`kube-runtime`, `test-cluster`, the CRDs of `api`',
     command: 'npm run check -- server-conformance',

@@ -3,10 +3,11 @@ import { command as agentCrashes } from '../src/agent-crashes/command.js';
 import { command as browser } from '../src/browser/command.js';
 import type { Command } from '../src/command.js';
 import { command as e2e } from '../src/e2e/command.js';
+import { command as garden } from '../src/garden/command.js';
 import { command as interop } from '../src/interop/command.js';
 import { command as serverConformance } from '../src/server-conformance/command.js';
 
-const commands = { 'agent-crashes': agentCrashes, browser, e2e, interop, 'server-conformance': serverConformance };
+const commands = { 'agent-crashes': agentCrashes, browser, e2e, garden, interop, 'server-conformance': serverConformance };
 
 const translate = async (line: string) => {
   const [own = '', pattern] = line.split(' -t ');
@@ -27,6 +28,8 @@ describe('the arguments of a suite', () => {
   it.each([
     ['e2e rolout', 'unknown suite rolout'],
     ['e2e --requir', "Unknown option '--requir'"],
+    ['garden life', 'unknown story life; --help names them'],
+    ['garden --seed 1.5', '--seed takes a whole number, not 1.5'],
     ['interop our-agent', 'unknown scene our-agent; --list names them'],
     ['interop -t rtery', 'no scene that was asked for matches rtery'],
     ['interop our-agents -t retry', 'no scene that was asked for matches retry'],

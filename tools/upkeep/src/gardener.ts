@@ -77,7 +77,7 @@ export function addGardener(wanted: string): Report {
   const newFields = fieldPaths(read(fieldsFile)).filter((path) => !knownFields.has(path) && knownFields.has(path.replace(/\.[^.]+$/, '')));
   return {
     done: [
-      `The oracle and interop use Gardener ${version} and machine-controller-manager ${manager}.`,
+      `The suites oracle, interop and garden use Gardener ${version} and machine-controller-manager ${manager}.`,
       'Regenerated the structure checks, the tables of feature gates and docs/reference/support.md.',
     ],
     decisions: [
@@ -87,7 +87,7 @@ export function addGardener(wanted: string): Report {
       ...codeToReview(machineControllerManager, previousManager, manager, ['pkg']),
       ...(version === previous
         ? []
-        : ['Run `npm run check -- oracle` and `npm run interop -- --all`.', ...staleMentions(`v${minorOf(previous)}`)]),
+        : ['Run `npm run verify -- oracle garden` and `npm run interop -- --all`.', ...staleMentions(`v${minorOf(previous)}`)]),
     ],
   };
 }

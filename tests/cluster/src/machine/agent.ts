@@ -23,6 +23,8 @@ interface OwnAgentOptions {
   readonly ground: Ground;
   /** Program that replaces systemctl. */
   readonly systemctl: string;
+  /** Program that replaces containerd. Only a config with settings for containerd needs it. */
+  readonly containerd?: string;
   readonly healthURL: (nodeName: string) => string;
 }
 
@@ -30,7 +32,7 @@ const configFile = 'etc/node-agent.yaml';
 const kubeconfigFile = '/etc/node-agent.kubeconfig';
 
 /** Our node agent, as its package publishes it. */
-export const ownAgent = ({ ground, systemctl, healthURL }: OwnAgentOptions): MachineAgent => ({
+export const ownAgent = ({ ground, systemctl, containerd, healthURL }: OwnAgentOptions): MachineAgent => ({
   prepare: async ({ node, root }) => {
     const config = join(root, configFile);
     const start = { program: programOf('node-agent'), args: ['--config', config] };
@@ -45,6 +47,7 @@ export const ownAgent = ({ ground, systemctl, healthURL }: OwnAgentOptions): Mac
       ...setting,
       secretName: node.metadata?.labels?.[marks.nodeAgentSecretName],
       systemctl: [systemctl],
+      ...(containerd !== undefined && { containerd: [containerd] }),
       kubeletHealthURL: healthURL(nodeName),
       timeouts: { poll: 0.1, osRetryPause: 1 },
     });

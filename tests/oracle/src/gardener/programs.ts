@@ -7,7 +7,15 @@ import { fileURLToPath } from 'node:url';
 import { firstLine, whyNoGo } from '../harness/go-program.js';
 
 /** Programs around Gardener's own code, one folder each in `go/gardener`. */
-export type GardenerProgram = 'machine-controller' | 'machine-controller-manager' | 'node-agent' | 'node-agent-authorizer' | 'validation';
+export type GardenerProgram =
+  | 'gardener-apiserver'
+  | 'gardener-controller-manager'
+  | 'machine-controller'
+  | 'machine-controller-manager'
+  | 'node-agent'
+  | 'node-agent-authorizer'
+  | 'seed'
+  | 'validation';
 
 /** The file of a program that was built, or one line that says why it was not. */
 export type Built = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly reason: string };

@@ -1,9 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { Unavailable } from '../checks/check.js';
 import { type Command, named, showUsage } from '../command.js';
-import { buildOriginals } from './programs/originals.js';
-import { figures, programsOf, type Scene, scenes } from './scenes/scenes.js';
+import { obstacleToBuilding } from './programs/originals.js';
+import { figures, programsOf, scenes } from './scenes/scenes.js';
 
 export interface InteropOptions {
   /** Leaves logs and the machines' files. */
@@ -22,17 +21,6 @@ Plays real rollouts beside Gardener's own components, on two real API servers.
   --build      only builds Gardener's programs for these scenes
   --keep       leaves logs and the machines' files where they are
   --at-once N  plays so many scenes side by side; ${defaultAtOnce} on this machine`;
-
-/** Builds before the first scene, since a build would hold up those beside it. Returns why this machine cannot, if so. */
-function build(asked: readonly Scene[]): string | undefined {
-  try {
-    buildOriginals(asked.flatMap(programsOf));
-    return undefined;
-  } catch (error) {
-    if (error instanceof Unavailable) return error.message;
-    throw error;
-  }
-}
 
 export const command: Command = (args, pattern) => {
   const flag = { type: 'boolean' } as const;
@@ -64,7 +52,7 @@ export const command: Command = (args, pattern) => {
   const wanted = new RegExp(pattern ?? '', 'i');
   const asked = scenes.filter(({ name, isDefault }) => (names.length > 0 ? names.includes(name) : isAll || isDefault) && wanted.test(name));
   if (asked.length === 0) throw new Error(`no scene that was asked for matches ${pattern}; --list names them`);
-  const obstacle = build(asked);
+  const obstacle = obstacleToBuilding(asked.flatMap(programsOf));
   if (values.build && obstacle !== undefined) console.log(`skipped: ${obstacle}\n0 passed, 0 failed, ${asked.length} skipped`);
   if (values.build) return 0;
   const options: InteropOptions = { keep: values.keep === true };

@@ -53,6 +53,7 @@ export function clusterOf(file: string, text: string): ControlPlane {
     kubeconfig: () => text,
     kubectl: 'kubectl',
     folder: undefined,
+    etcd: undefined,
     isOurs: false,
     kubeconfigFor: refuse('signing a certificate'),
     restartApiServer: refuse('restarting its API server'),

@@ -31,12 +31,17 @@ export interface ControlPlane {
   readonly kubectl: string;
   /** Where its data and logs are (`NAME.log`) until it stops; undefined for a cluster of KUBECONFIG. */
   readonly folder: string | undefined;
+  /** URL of its etcd, which an aggregated API server may share; undefined for a cluster of KUBECONFIG. */
+  readonly etcd: string | undefined;
   /** Whether it was started here: only then it can be harmed. A cluster of KUBECONFIG is never. */
   readonly isOurs: boolean;
   /** The kubeconfig of somebody else, for example a node or a certificate that is over in seconds. */
   kubeconfigFor(identity: ClientIdentity): Promise<string>;
-  /** Ends kube-apiserver (SIGTERM, or as said) and starts it again under the same address. Resolves when it is ready. */
-  restartApiServer(signal?: NodeJS.Signals): Promise<void>;
+  /**
+   * Ends kube-apiserver (SIGTERM, or as said) and starts it again under the same address. Resolves when it is ready.
+   * @param whileDown runs in between; the server stays down until it resolves
+   */
+  restartApiServer(signal?: NodeJS.Signals, whileDown?: () => Promise<void>): Promise<void>;
   /** Ends etcd by kill -9; with `downMilliseconds` it stays away so long. Resolves when it serves again with the same data. */
   killEtcd(options?: { readonly downMilliseconds?: number }): Promise<void>;
   /** Drops the history before now from etcd: watches that start from an older version get 410 once they can't be served from the cache. */

@@ -72,10 +72,12 @@ async function startAll(programs: Supervised, binaries: string, options: Control
     kubeconfig: () => kubeconfig,
     kubectl: join(binaries, 'kubectl'),
     folder: programs.folder,
+    etcd: etcdUrl,
     isOurs: true,
     kubeconfigFor: async (identity) => kubeconfigOf(url, authority.certificate, await authority.client(identity)),
-    restartApiServer: async (signal = 'SIGTERM') => {
+    restartApiServer: async (signal = 'SIGTERM', whileDown) => {
       await programs.kill('kube-apiserver', signal);
+      await whileDown?.();
       await startApiServer();
       await apiReady();
     },

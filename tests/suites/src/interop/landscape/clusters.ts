@@ -1,5 +1,4 @@
-import { type ControlPlane, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
-import { definitionsCheck } from '../../checks/definitions.js';
+import { type ControlPlane, type ControlPlaneOptions, startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
 import { technicalID } from '@gardener-inplace-tests/cluster';
 import { resources } from '@gardener-inplace/api';
 import { type ClosableKubeClient, createKubeClient } from '@gardener-inplace/kube-runtime';
@@ -12,7 +11,7 @@ export interface Side {
 
 /** Gardener keeps machines and nodes in two clusters. */
 export interface Clusters {
-  /** Where Shoots, Workers and machines are. */
+  /** Where Workers and machines are, and the Shoots of the simulated gardenlet. */
   readonly control: Side;
   /** Where nodes and pods are. */
   readonly target: Side;
@@ -26,8 +25,9 @@ const audit: readonly object[] = [
   { level: 'None' },
 ];
 
-async function startSide(controllers: readonly string[], namespaces: readonly string[]): Promise<Side> {
-  const controlPlane = await startControlPlane({ controllers, audit, readyWithinSeconds: 180 });
+/** The caller closes the client and stops the control plane. */
+export async function startSide(options: ControlPlaneOptions, namespaces: readonly string[]): Promise<Side> {
+  const controlPlane = await startControlPlane({ ...options, readyWithinSeconds: 180 });
   try {
     const client = await createKubeClient({ kubeconfig: controlPlane.kubeconfig(), userAgent: 'interop/1' });
     for (const name of namespaces) await client.create(resources.namespaces, { metadata: { name } });
@@ -41,8 +41,8 @@ async function startSide(controllers: readonly string[], namespaces: readonly st
 /** Starts both. Their binaries must be there: see `findControlPlane`. */
 export async function startClusters(workloadNamespaces: readonly string[]): Promise<Clusters> {
   const starting = [
-    startSide(['garbage-collector-controller'], ['garden-dev', technicalID]),
-    startSide(['disruption-controller', 'garbage-collector-controller'], workloadNamespaces),
+    startSide({ controllers: ['garbage-collector-controller'], audit }, [technicalID]),
+    startSide({ controllers: ['disruption-controller', 'garbage-collector-controller'], audit }, workloadNamespaces),
   ] as const;
   const stop = async (): Promise<void> => {
     const sides = await Promise.allSettled(starting);
@@ -56,8 +56,6 @@ export async function startClusters(workloadNamespaces: readonly string[]): Prom
   };
   try {
     const [control, target] = await Promise.all(starting);
-    const { problems } = await definitionsCheck(control.client);
-    if (problems.length > 0) throw new Error(`the CRDs of packages/api are not served: ${problems.join('; ')}`);
     return { control, target, stop };
   } catch (error) {
     await stop();

@@ -10,19 +10,18 @@ import {
   type Machine,
   type MachineAgent,
   machinePrograms,
-  operatingSystem,
   ownAgent,
+  type Program,
   type Programs,
   startHealth,
-  technicalID,
 } from '@gardener-inplace-tests/cluster';
 import { logFolder } from '@gardener-inplace-tests/cluster/control-plane';
-import { resources } from '@gardener-inplace/api';
-import { createKubeClient, createLogger, type KubeObject } from '@gardener-inplace/kube-runtime';
-import { startGardenlet, startKubelets, startScheduler, startWorkloads } from '@gardener-inplace/simulation';
+import { createKubeClient, createLogger, type KubeClient } from '@gardener-inplace/kube-runtime';
+import { startKubelets, startScheduler, startWorkloads } from '@gardener-inplace/simulation';
 import { createLeaders, type Leader, type Leaders, startOriginal } from '../programs/leaders.js';
-import { originalAgent, withOriginalAgent } from '../programs/original-agent.js';
+import { originalAgent } from '../programs/original-agent.js';
 import type { Originals } from '../programs/originals.js';
+import { standIn } from '../programs/stand-in.js';
 import { type Clusters, startClusters } from './clusters.js';
 import { followMachineFolder } from './machine-folder.js';
 import type { Example } from './example.js';
@@ -37,6 +36,14 @@ export interface Landscape {
   readonly directory: string;
   /** A kubeconfig file of a user of that name, who may do everything. */
   access(program: string, side: 'control' | 'target'): Promise<string>;
+  /** A client for a simulated component. */
+  actorOn(side: 'control' | 'target'): Promise<KubeClient>;
+  /** Starts Gardener's machine controller, which boots the machines. The CRDs for machines must be installed. */
+  startMachineController(): Promise<Program>;
+  /** Names of the machines that run, whether or not a Machine stands for them. */
+  runningMachines(): readonly string[];
+  /** Names of all machines that were ever booted. */
+  bootedMachines(): readonly string[];
   /** Which agents start from now on: on new machines, and on others when they start anew. */
   useAgents(whose: Leader): void;
   /** Which agent was started last on that machine. */
@@ -46,14 +53,14 @@ export interface Landscape {
 }
 
 export interface LandscapeOptions {
-  readonly example: Example;
+  readonly example: Pick<Example, 'namespaces' | 'kubernetesVersion'>;
   readonly originals: Originals;
   readonly agents: Leader;
   readonly undo: ReturnType<typeof createUndo>;
   readonly keep: boolean;
 }
 
-/** Starts everything but a leader, and makes the Shoot. The machine controller is always Gardener's own, as in every landscape. */
+/** Starts both clusters, the data centre and the simulated parts of Kubernetes. Nothing of Gardener runs yet. */
 export async function startLandscape({ example, originals, agents, undo, keep }: LandscapeOptions): Promise<Landscape> {
   const directory = mkdtempSync(join(tmpdir(), 'interop-'));
   await undo.add(() => (keep ? undefined : rm(directory, { recursive: true, force: true, maxRetries: 5 })));
@@ -62,7 +69,6 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
   const clusters = await startClusters(example.namespaces);
   await undo.add(() => clusters.stop());
   if (keep) await undo.add(() => keepAuditLogs(clusters, directory));
-  const { control } = clusters;
   const written = new Map<string, Promise<string>>();
   const access = (program: string, side: 'control' | 'target'): Promise<string> => {
     const file = join(directory, `${program}-${side}.kubeconfig`);
@@ -82,7 +88,7 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
     await undo.add(() => client.close());
     return client;
   };
-  const [controlActor, targetActor] = await Promise.all([actorOn('control'), actorOn('target')]);
+  const targetActor = await actorOn('target');
   const log = createLogger({ level: 'error', fields: { component: 'interop' } });
   const onFailure = (error: unknown): void => log.error({ err: error }, 'Machine failed');
   const programs = createPrograms();
@@ -93,9 +99,9 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
   await undo.add(() => health.stop());
   const agent = await agentsOf({ example, originals, clusters, healthURL: health.url });
   let whose = agents;
-  const started = new Map<string | undefined, Leader>();
+  const started = new Map<string, Leader>();
   const prepare: MachineAgent['prepare'] = (place) => {
-    started.set(place.node.metadata?.name, whose);
+    started.set(place.node.metadata?.name ?? '', whose);
     return agent[whose].prepare(place);
   };
   const stopping = new AbortController();
@@ -125,26 +131,12 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
   });
   await undo.add(() => dataCentre.stop());
 
-  for (const object of example.secrets) await control.client.create<KubeObject>(resources.secrets, object);
   const leadersOptions = { programs, directory, access, originals };
-  await startOriginal('machine-controller', leadersOptions, [`--machines=${folder}`]);
   const features = { version: example.kubernetesVersion };
   actors.push(
     startScheduler({ client: targetActor, log, features }, signal),
     startWorkloads({ client: targetActor, log }, signal),
     admitReadyNodes(targetActor, signal),
-    startGardenlet(
-      {
-        control: controlActor,
-        target: targetActor,
-        log,
-        technicalID,
-        minReadySeconds: 0,
-        cloudProfile: example.cloudProfile,
-        operatingSystem: withOriginalAgent(operatingSystem),
-      },
-      signal,
-    ),
   );
   const leaders = createLeaders(leadersOptions);
   const exchangeAgents = async (next: Leader): Promise<void> => {
@@ -157,6 +149,10 @@ export async function startLandscape({ example, originals, agents, undo, keep }:
     programs,
     directory,
     access,
+    actorOn,
+    startMachineController: () => startOriginal('machine-controller', leadersOptions, [`--machines=${folder}`]),
+    runningMachines: () => [...machines.keys()],
+    bootedMachines: () => [...started.keys()],
     exchangeAgents,
     agentOn: (node) => started.get(node),
     useAgents: (next) => void (whose = next),
@@ -179,7 +175,7 @@ interface AgentsOptions extends Pick<LandscapeOptions, 'example' | 'originals'> 
 async function agentsOf({ example, originals, clusters, healthURL }: AgentsOptions): Promise<Readonly<Record<Leader, MachineAgent>>> {
   const systemctl = join(machinePrograms, 'systemctl');
   const kubeconfig = await clusters.target.controlPlane.kubeconfigFor({ user: 'node-agent', groups: ['system:masters'] });
-  const shared = { systemctl, healthURL };
+  const shared = { systemctl, containerd: standIn('containerd'), healthURL };
   const { kubernetesVersion } = example;
   return {
     ours: ownAgent({ ...shared, ground: { kubeconfig: () => kubeconfig } }),

@@ -22,6 +22,8 @@ export interface LeadersOptions {
 export interface Leaders {
   /** Ends the one that leads, if any, then starts the other. */
   handOver(to: Leader, ending?: Ending): Promise<void>;
+  /** Ends the one that leads, if any. */
+  stop(ending?: Ending): Promise<void>;
   readonly leader: Leader | undefined;
 }
 
@@ -57,10 +59,15 @@ export function createLeaders(options: LeadersOptions): Leaders {
     return programs.start(programOf('controller'), ['--config', config], join(directory, 'controller.log'));
   };
 
+  const stop = async (ending: Ending = 'SIGTERM'): Promise<void> => {
+    running?.program.kill(ending);
+    await running?.program.ended;
+  };
+
   return {
-    handOver: async (to, ending = 'SIGTERM') => {
-      running?.program.kill(ending);
-      await running?.program.ended;
+    stop,
+    handOver: async (to, ending) => {
+      await stop(ending);
       running = { leader: to, program: await (to === 'ours' ? startOurs() : startOriginal('machine-controller-manager', options)) };
     },
     get leader() {

@@ -12,6 +12,8 @@ export interface OriginalAgentOptions {
   readonly kubeconfig: string;
   /** Stands in for systemctl. */
   readonly systemctl: string;
+  /** Stands in for containerd. */
+  readonly containerd: string;
   readonly healthURL: (nodeName: string) => string;
   /** Of the machines that are made. */
   readonly kubernetesVersion: string;
@@ -31,7 +33,14 @@ const configOf = (secretName: string, kubernetesVersion: string): string =>
   });
 
 /** Gardener's own node agent on a machine whose file system is a directory. */
-export const originalAgent = ({ file, kubeconfig, systemctl, healthURL, kubernetesVersion }: OriginalAgentOptions): MachineAgent => ({
+export const originalAgent = ({
+  file,
+  kubeconfig,
+  systemctl,
+  containerd,
+  healthURL,
+  kubernetesVersion,
+}: OriginalAgentOptions): MachineAgent => ({
   prepare: async ({ node, root }) => {
     const name = node.metadata?.name ?? '';
     const write = async (path: string, text: string): Promise<void> => {
@@ -43,7 +52,14 @@ export const originalAgent = ({ file, kubeconfig, systemctl, healthURL, kubernet
     await write(kubeconfigFile, kubeconfig);
     await write(`${home}/machine-name`, name);
     await write(agentConfigFile, configOf(node.metadata?.labels?.[marks.nodeAgentSecretName] ?? '', kubernetesVersion));
-    const settings = { root, 'host-name': name, systemctl, kubeconfig: join(root, kubeconfigFile), 'kubelet-health': healthURL(name) };
+    const settings = {
+      root,
+      'host-name': name,
+      systemctl,
+      containerd,
+      kubeconfig: join(root, kubeconfigFile),
+      'kubelet-health': healthURL(name),
+    };
     return { program: file, args: Object.entries(settings).map(([key, value]) => `--${key}=${value}`) };
   },
 });

@@ -33,3 +33,14 @@ export function buildOriginals(names: readonly GardenerProgram[]): Originals {
     return file;
   };
 }
+
+/** Builds before the first story, since a build would hold up those beside it. Returns why this machine cannot, if so. */
+export function obstacleToBuilding(names: readonly GardenerProgram[]): string | undefined {
+  try {
+    buildOriginals(names);
+    return undefined;
+  } catch (error) {
+    if (error instanceof Unavailable) return error.message;
+    throw error;
+  }
+}

@@ -5,6 +5,7 @@ import { resources } from '@gardener-inplace/api';
 import { type Example, type PoolLayout, readExample } from '../landscape/example.js';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { look } from '../landscape/look.js';
+import { simulateSeed } from '../landscape/simulated-seed.js';
 import type { Leader } from '../programs/leaders.js';
 import type { Originals } from '../programs/originals.js';
 import { followNodes, type History } from './history.js';
@@ -51,6 +52,7 @@ export async function* playOnStage(scene: StagePlay, context: SceneContext): Asy
 async function raiseStage({ leader, agents, pools }: StagePlay, options: SceneContext): Promise<Stage> {
   const example = await readExample(pools);
   const landscape = await startLandscape({ ...options, agents, example });
+  await simulateSeed(landscape, example, options.undo);
   await landscape.leaders.handOver(leader);
   const history = await followNodes(landscape.clusters);
   await options.undo.add(() => history.stop());

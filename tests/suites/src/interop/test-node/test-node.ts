@@ -1,7 +1,6 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import {
   copyLogs,
   createMachine,
@@ -17,6 +16,7 @@ import { marks, type Node, resources } from '@gardener-inplace/api';
 import { stringify } from 'yaml';
 import type { Leader } from '../programs/leaders.js';
 import { agentConfigFile } from '../programs/original-agent.js';
+import { standIn } from '../programs/stand-in.js';
 import type { SceneContext } from '../scenes/stage.js';
 import { grant, type NodeCluster, secretWith } from './cluster.js';
 import { type Disk, diskAt, nodePaths } from './disk.js';
@@ -52,7 +52,6 @@ const manifest: Node = {
   status: { conditions: [{ type: 'Ready', status: 'True' }] },
 };
 
-const standIn = (name: string): string => fileURLToPath(new URL(`../../../machine/${name}`, import.meta.url));
 const systemctl = join(machinePrograms, 'systemctl');
 
 /** Writes gardener-node-agent's settings, which both agents read. */
