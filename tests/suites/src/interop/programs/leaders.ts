@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { freePorts, retryTakenPorts } from '@gardener-inplace-tests/cluster/control-plane';
 import { type Program, programOf, type Programs, technicalID } from '@gardener-inplace-tests/cluster';
 import { stringify } from 'yaml';
@@ -47,6 +48,15 @@ export const startOriginal = (
     return untilListening(programs.start(originals(name), [...flags, ...moreFlags], log), port, log);
   });
 
+/** The controller serves its probes on all addresses, as a pod must. This script starts it with that port on loopback. */
+const controllerOnLoopback = (): string => `import { Server } from 'node:net';
+const { listen } = Server.prototype;
+Server.prototype.listen = function (port, _host, listening) {
+  return listen.call(this, port, '127.0.0.1', listening);
+};
+await import(${JSON.stringify(pathToFileURL(programOf('controller')))});
+`;
+
 export function createLeaders(options: LeadersOptions): Leaders {
   const { programs, directory, access } = options;
   let running: { readonly leader: Leader; readonly program: Program } | undefined;
@@ -56,7 +66,9 @@ export function createLeaders(options: LeadersOptions): Leaders {
     const [kubeconfig, targetKubeconfig] = await Promise.all([access('controller', 'control'), access('controller', 'target')]);
     const policy = { taintAfterUpdate: true };
     await writeFile(config, stringify({ namespace: technicalID, kubeconfig, targetKubeconfig, policy, probePort: 0 }));
-    return programs.start(programOf('controller'), ['--config', config], join(directory, 'controller.log'));
+    const script = join(directory, 'controller.mjs');
+    await writeFile(script, controllerOnLoopback());
+    return programs.start(script, ['--config', config], join(directory, 'controller.log'));
   };
 
   const stop = async (ending: Ending = 'SIGTERM'): Promise<void> => {
