@@ -62,17 +62,17 @@ interface Case {
 }
 
 const cases: readonly Case[] = [
-  { title: 'the same manifest again', shoot: manifest(), prints: /untouched +false +true +<none>/ },
+  { title: 'the same manifest again', shoot: manifest(), prints: /No update is rolled out\. +false +true$/m },
   {
     title: 'the beginnings of versions',
     shoot: manifest({ version: '1.34' }, '11'),
-    prints: /true +true .*1\.33 to 1\.34, .*10\.1\.0 to 11\.2\.0$/m,
+    prints: /true +true\n.*\(1\.33 to 1\.34\).*\(10\.1\.0 to 11\.2\.0\)/s,
   },
   {
     title: 'a setting taken out',
     created: manifest({ kubelet: { cpuManagerPolicy: 'static' } }),
     shoot: manifest(),
-    prints: /true +true +cpuManagerPolicy/,
+    prints: /true +true\n.*cpuManagerPolicy changes \(static to <unset>\)/s,
   },
   { title: 'a skipped minor', shoot: manifest({ version: '1.35.0' }), prints: /spec\.kubernetes\.version: .*\(SERVER\)/ },
   { title: 'a version that is not offered', shoot: manifest({ version: '1.34.9' }), prints: /spec\.kubernetes\.version: .*\(SERVER\)/ },
@@ -90,7 +90,7 @@ const cases: readonly Case[] = [
     prints: /networking\.type: .*\(SERVER\)/,
     needsServer: true,
   },
-  { title: 'a new Shoot', created: null, shoot: manifest(), prints: /added +false +true/, needsServer: true },
+  { title: 'a new Shoot', created: null, shoot: manifest(), prints: /The pool is created\. +false +true/, needsServer: true },
 ];
 
 /** The Shoot as a garden holds it once it is scheduled. */
