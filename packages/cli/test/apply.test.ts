@@ -15,9 +15,12 @@ function apply(last: Part, stored: Part, manifest: Part): Shoot | undefined {
 }
 
 const pools = (...workers: readonly object[]) => ({ provider: { workers } });
-const [a, b, c] = [{ name: 'a' }, { name: 'b' }, { name: 'c' }];
+const a = { name: 'a' };
+const b = { name: 'b' };
+const c = { name: 'c' };
 const onNetwork = (infrastructureConfig: object, ...workers: readonly object[]) => ({ provider: { infrastructureConfig, workers } });
-const [small, large] = [{ networks: { cidr: '10.0.0.0/24' } }, { networks: { cidr: '10.0.0.0/16' } }];
+const small = { networks: { cidr: '10.0.0.0/24' } };
+const large = { networks: { cidr: '10.0.0.0/16' } };
 
 it.each<[title: string, last: object, stored: object, manifest: object, result: object]>([
   ['what Gardener assigned stays', {}, { seedName: 'north' }, {}, { seedName: 'north' }],
