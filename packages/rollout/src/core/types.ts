@@ -67,7 +67,7 @@ export interface NodeGroup {
 /** What the gates ask of every driver. It is only ever called with its own nodes. One that drains nodes is an `UpdateDriver`. */
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
-  'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding' | 'statedVersion'
+  'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding' | 'statedVersion' | 'statesTarget'
 > {
   readonly limit: Budget;
   /** Why the objects of the pool cannot be trusted. */
@@ -204,6 +204,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isStanding?: boolean | undefined;
   /** The version that such a pool names, if any. A host that is up to date then has it. */
   readonly statedVersion?: string | undefined;
+  /** It has a `target`, which a person can set back. */
+  readonly statesTarget?: boolean | undefined;
   /** The pods that drains evict. Default: all. */
   readonly podSelector?: string | undefined;
   /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */

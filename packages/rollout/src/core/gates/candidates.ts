@@ -45,6 +45,7 @@ export function startInput(rollout: RolloutContext) {
     memory,
     isStanding: driver.isStanding,
     statedVersion: driver.statedVersion,
+    statesTarget: driver.statesTarget,
     podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,
     isNewRound,

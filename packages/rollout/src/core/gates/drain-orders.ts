@@ -4,7 +4,7 @@ import type { DrainOrders } from '../outcome.js';
 import { trialRunning } from '../proof/blockers.js';
 import { retrialNode, runningTrial } from '../proof/state.js';
 import { blockerFor } from './table.js';
-import { takesFix } from './version-verdict.js';
+import { takesFix } from './fixes.js';
 
 export function drainOrdersOf(seen: Observation): DrainOrders {
   const { context, progress } = seen;

@@ -13,6 +13,7 @@ import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { closeForJobs, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
 import { goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
+import { roomForFix, takesFix } from './fixes.js';
 import { podMarkGate, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone, isLeftBehind, workersFirst } from './order.js';
@@ -21,7 +22,6 @@ import { roomOfPolicy } from './policy.js';
 import { awayIn, eligible, inOrderOf, type NodeGate, none, type Queue, quorumOf, sift, tracksIn } from './queue.js';
 import { canaryPlaces, stageFirst } from './staging.js';
 import { blockerFor, showsHarm } from './table.js';
-import { roomForFix, takesFix } from './version-verdict.js';
 import { missesWindow, windowTurns } from './window.js';
 
 /** @param given the pool as the driver sees it, without kept slots */
@@ -73,13 +73,13 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
  * Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot, and a
  * fix does not wait for what it may end.
  */
-function repairs({ nodes, free, halt }: Queue, seen: Observation) {
+function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }: StartContext) {
   const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean => !isWorking && isReady(node) && node.spec?.unschedulable !== true;
   const isUnwell = showsHarm(seen);
   const needsFix = (each: RolloutNode): boolean => (isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node));
-  const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each)));
+  const found = nodes.filter((each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)));
   if (found.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
   return { only: found, room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)) };
 }

@@ -5,15 +5,16 @@ import { own } from '../../objects/helpers.js';
 import { minute, shownTime, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
-import { exposedIn } from '../observe/exposed.js';
-import { hasRecoveredThere, isFailing, shortestRun } from '../observe/failed-workloads.js';
+import { hasRecoveredThere, isFailing } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
-import { hasLaterVersion, mayHaveAccusedKernel } from '../observe/later-versions.js';
+import { hasLaterVersion } from '../observe/later-versions.js';
+import { shortestRun } from '../observe/verdict-ends.js';
 import type { Observation } from '../observation.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { Call } from '../record/calls.js';
+import { otherHostAt, takesFix } from './fixes.js';
 import { seeExplain, wayBackAdvice } from './way-back.js';
 
 const alarmMilliseconds = 10 * minute;
@@ -40,7 +41,9 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
   const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
-  const intro = [...nextSteps(seen, workload, pods), ...comingLapse(workload), 'to accept the version anyway,'].join('; ');
+  const intro = [...nextSteps(seen, workload, pods), ...comingLapse(workload), ...comingHost(seen), 'to accept the version anyway,'].join(
+    '; ',
+  );
   const isCanary = seen.progress.canaries.includes(node ?? '');
   const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
@@ -50,7 +53,12 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
 const comingLapse = (workload: FailedWorkload): readonly string[] =>
   workload.goneSince === undefined
     ? []
-    : [`if the workload still has no pod, it stops blocking later versions at ${shownTime(lapsesAt(workload))}`];
+    : [`unless the workload runs again, it stops blocking later versions at ${shownTime(lapsesAt(workload))}`];
+
+function comingHost(seen: Observation): readonly string[] {
+  const time = otherHostAt(seen);
+  return time === Infinity ? [] : [`no host with the version is left, so one other host may be updated from ${shownTime(time)}`];
+}
 
 /** Names all of the nodes or none, because acting on a part of them is not enough. */
 function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nodes`): string {
@@ -62,14 +70,19 @@ function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nod
 function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonly Pod[]): readonly string[] {
   const { context, findings, updated } = seen;
   const { name, hasNewTarget, unattendedSince, wellSince } = workload;
-  const held = context.nodes.filter((each) => each.state === 'waiting' && each.marks.cordoned && takesFix(seen, each));
+  const startsCordoned = ({ node }: RolloutNode): boolean => context.isCounted?.(node) === true && context.isBlocked?.(node) !== true;
+  const held = context.nodes.filter(
+    (each) => each.state === 'waiting' && each.marks.cordoned && takesFix(seen, each) && !startsCordoned(each),
+  );
   const aboutCordons = `about the cordons, ${seeExplain}`;
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)}`, aboutCordons];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
   if (unattendedSince === undefined || wellSince !== undefined || isStarting) return [wait];
 
-  const repair = hasNewTarget === true ? wait : `repair the application if ${name} is at fault, or else give the pool a fixed version`;
+  const downgrade = context.statesTarget === true ? '; setting target back also helps, if apply can downgrade' : '';
+  const fix = `repair the application if ${name} is at fault, or else give the pool a fixed version${downgrade}`;
+  const repair = hasNewTarget === true ? wait : fix;
   if (failing.length > 0) return [repair, ...wayBackAdvice(seen, workload)];
   if (updated.length === 0) return [repair];
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
@@ -91,39 +104,6 @@ export function calmingWorkload({ failedWorkloads, context }: Observation): Bloc
   return asOfPolicy(blocked('PODS_NOT_STARTING', cause, { help: `the rollout goes on at ${shownTime(until)} if that lasts`, until }));
 }
 
-/**
- * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
- * the pool's new target, or the next reboot of a host that has the version.
- */
-export function takesFix(seen: Observation, each: RolloutNode): boolean {
-  const { context, progress, ill, verdicts } = seen;
-  if (each.isOnRequest === true) return false;
-  if (mayBringLaterVersion(seen, each)) return true;
-  if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
-  const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
-  const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
-    name !== each.name && (state === 'updating' || state === 'failed' || isOfThisRollout === true);
-  return (isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget)) && !context.nodes.some(isCanary);
-}
-
-/** Whether all that stops a standing pool would lapse if it had a later version. */
-function awaitsLaterVersion({ context, verdicts, findings }: Observation): boolean {
-  const areGone = verdicts.length > 0 && verdicts.every((each) => context.time >= lapsesAt(each));
-  return context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting');
-}
-
-/** The ill node may be held, or never ask again. So any host that has the version already may then go, one at a time. */
-function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
-  const { context, progress, verdicts } = seen;
-  if (!awaitsLaterVersion(seen) || !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))) return false;
-  return exposedIn(progress)(each.name) && !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating');
-}
-
-/** Only ill nodes take a fix together. */
-export function roomForFix(seen: Observation): number {
-  return (seen.verdicts.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen) ? 1 : Infinity;
-}
-
 /** While a verdict stands, it would be wrong to say that later versions go on. */
 export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): readonly WindowWarning[] =>
   failedWorkloads
@@ -134,8 +114,8 @@ export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): read
         code: 'WORKLOAD_GONE',
         detail:
           `${titleOf(workload)} failed on an earlier version at ${shownTime(seenAt)} (${seen}), ` +
-          `and had no pod for seven days from ${shownTime(goneSince!)}`,
-        help: 'later versions go on, and begin with a canary; if you deploy it again, check that it runs',
+          `and had no pod, or failed on old nodes too, for seven days from ${shownTime(goneSince!)}`,
+        help: 'later versions go on, and begin with a canary; if you deploy or repair it, check that it runs',
         nodes,
       };
       // The exported types list only the codes that they began with.
@@ -145,14 +125,17 @@ export const lapsedVerdicts = ({ failedWorkloads, verdicts }: Observation): read
 const dueAt = ({ unattendedSince }: FailedWorkload): number => (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
 
 /** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
-export const verdictTimes = ({ findings, failedWorkloads, verdicts, context }: Observation): readonly number[] =>
-  [
+export function verdictTimes(seen: Observation): readonly number[] {
+  const { findings, failedWorkloads, verdicts, context } = seen;
+  return [
     ...findings.flatMap(({ until }) => until ?? []),
     ...verdicts.map(dueAt),
     ...verdicts.filter((each) => hasLaterVersion(context, each)).map(lapsesAt),
+    otherHostAt(seen),
     // The time of a failure that is under way is added up at each plan.
     ...failedWorkloads.filter((each) => each.failingSince ?? each.wellSince).map(() => context.time + minute / 4),
   ].filter((each) => each > context.time && each < Infinity);
+}
 
 /** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
 export function alarmOf(seen: Observation) {

@@ -9,7 +9,7 @@ import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
 import { isFailing } from '../observe/failed-workloads.js';
-import { crashedWithin, isActive, longestBackoff } from '../observe/pods.js';
+import { crashedWithin, isActive, isTroubled, longestBackoff } from '../observe/pods.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
@@ -47,12 +47,12 @@ function obstaclesIn(seen: Observation, suspects: readonly RolloutNode[]): (pod:
   };
 }
 
-/** All pods of the workload have to go: one that runs on an updated node may be the next to fail. */
+/** A pod that works stays: it may hold a quorum, or have its volume on that node. */
 function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
   const { podsOn, time } = seen.context;
-  const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter((pod) => isActive(pod) && isPodOf(workload, pod))));
+  const hasToGo = (pod: Pod): boolean => isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, time);
+  const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
   const failsNow = seen.findings.some((each) => isPodOf(workload, each.pod) && isFailing(each));
-  // A crash loop shows as ready between two crashes.
   const fails = failsNow || pods.some((pod) => crashedWithin(pod, longestBackoff, time));
   if (!fails || pods.length === 0) return undefined;
   return { workload, pods, obstacle: pods.map(obstaclesIn(seen, suspects)).find(Boolean) };
@@ -63,7 +63,7 @@ export function wayBackAdvice(seen: Observation, workload: FailedWorkload): read
   const move = moveOf(seen, workload, suspectNodes(seen));
   if (move === undefined) return [];
   if (move.obstacle !== undefined) return [`it cannot go back to old nodes, because ${move.obstacle}`];
-  return [`to get it back onto old nodes, cordon all updated nodes and delete its pods there; for the commands, ${seeExplain}`];
+  return [`to get it back onto old nodes, cordon all updated nodes and delete its failing pods; for the commands, ${seeExplain}`];
 }
 
 /** We would uncordon it after its update, unless the cordon has another owner by then. */
@@ -96,7 +96,7 @@ export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
       ...moves.flatMap(({ workload, obstacle }) =>
         obstacle ? `${titleOf(workload)} cannot go back to old nodes, because ${obstacle}` : [],
       ),
-      ...noteOn('check that the old nodes have room, because ready pods are deleted too', pods.filter(isReady).map(podName)),
+      ...noteOn('these pods are ready now, but have just crashed', pods.filter(isReady).map(podName)),
       ...noteOn('machine-controller-manager will uncordon these nodes, so look again then', namesOf(closing.filter(isUpdatedByManager))),
       ...noteOn('someone else has cordoned these nodes, and has to uncordon them', namesOf(membersOf(seen).filter(isForeignCordon))),
     ],

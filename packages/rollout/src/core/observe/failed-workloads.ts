@@ -1,20 +1,20 @@
 // The verdict on a version. It is kept by workload, and not by pod or node, so that taking those away ends nothing.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
-import { minute, timeOf } from '../../objects/time.js';
+import { timeOf } from '../../objects/time.js';
 import { harmsSince, hasWayBackCordon, type Roles, type RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-workload.js';
 import type { Harm } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { followLapse, isWarningOver } from './lapse.js';
-import { followAccused } from './later-versions.js';
-import { crashedWithin, isActive, lastingNameOf, longestBackoff, startupAllowance, symptomOf } from './pods.js';
+import { followBystanders, isBystander } from './bystanders.js';
+import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
+import { followAccused, hasLaterVersion } from './later-versions.js';
+import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
+import { endOf, isAccepted } from './verdict-ends.js';
 import { type Finding, type Testimony, witnessKey, type Witnesses } from './witnesses.js';
 import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 
-/** A container without a readiness probe is ready between two crashes, so a workload has to run for this long. */
-export const shortestRun = minute;
 /** An outage must not fill the record. */
 const maximumWorkloads = 20;
 const maximumNodes = 10;
@@ -32,10 +32,9 @@ export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage
 export const failureTime = ({ failedFor = 0, failingSince }: FailedWorkload, time: number): number =>
   failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
 
-export const isAllowed = ({ rules }: StartContext, workload: FailedWorkload): boolean =>
-  rules.mayChange(workload.name) || rules.mayChange(workload.lastingName) || !rules.countsWorkloadsIn(namespaceOf(workload));
-
-export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean => setAside?.get(name)?.as === 'accepted';
+/** A failure that does not stand yet may be the beginning of an outage. Once it stands, one on old nodes may be a second fault. */
+export const isExplainedByOldNodes = (witnesses: Witnesses, workload: FailedWorkload): boolean =>
+  workload.stands !== true && !hasLapsed(workload) && witnesses.failsOnOldNodes(workload.witness, workload.trouble);
 
 /** The workloads that stand against the version. */
 export const verdictsAmong = (
@@ -80,12 +79,13 @@ interface Facts {
   readonly roles: Roles;
 }
 
-/** What the pods on updated nodes show about one workload. */
+/** What the pods show about one workload. */
 interface Evidence {
   readonly sightings: readonly Sighting[];
+  /** Those that can show that it runs on the version. */
   readonly pods: readonly Pod[];
   /** On any node, or on none. */
-  readonly hasPods: boolean;
+  readonly all: readonly Pod[];
 }
 
 /** Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand come first. */
@@ -102,8 +102,8 @@ export function followFailedWorkloads(context: StartContext, earlier: readonly F
   const followed = [...stored.filter((each) => !accepted.includes(each)), ...added.sort((a, b) => (a.name < b.name ? -1 : 1))].flatMap(
     (workload) => {
       const all = podsOf(workload);
-      const pods = all.filter(runsOnTarget(context, workload, facts));
-      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods, hasPods: all.length > 0 }, facts) ?? [];
+      const pods = all.filter(runsOnTarget(context, workload, facts)).filter((pod) => !isBystander(workload, pod));
+      return follow(context, workload, { sightings: sightings.get(titleOf(workload)) ?? [], pods, all }, facts) ?? [];
     },
   );
   return [...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads), ...accepted];
@@ -137,46 +137,63 @@ function runsOnTarget({ nodeNamed, isStanding }: StartContext, workload: FailedW
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
     if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) return false;
-    // The way back deletes pods one by one, and the last ones must not pass for a recovery.
+    // A person who has taken the way back decides when the workload is tried again.
     if (hasWayBackCordon(each)) return false;
     return isStanding !== true || isReplaced || hasVersion(each);
   };
 }
 
 /** Undefined if nothing is held against the version any more. */
-function follow(
-  context: StartContext,
-  before: FailedWorkload,
-  evidence: Evidence,
-  { witnesses, roles, isExposed }: Facts,
-): FailedWorkload | undefined {
-  const { time, now } = context;
+function follow(context: StartContext, before: FailedWorkload, evidence: Evidence, facts: Facts): FailedWorkload | undefined {
   const failing = evidence.sightings.filter(isFailing);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
-  if (isAllowed(context, before) || (nodes.length === 0 && seenOn.length > 0)) return undefined;
-  if (hasLapsed(before))
-    return followLapse(context, { ...before, accused: followAccused(context, before, [], isExposed) }, evidence.hasPods);
-  if (failing.length === 0 && witnesses.failsOnOldNodes(before.witness, before.trouble)) return undefined;
+  if (failing.length === 0 && isExplainedByOldNodes(facts.witnesses, before)) return undefined;
 
+  const followed = hasLapsed(before)
+    ? followWarning(context, before, facts)
+    : followFailure(context, { ...before, nodes }, evidence, facts);
+  const end = endOf(context, { ...followed, nodes: seenOn }, hasLapsed(before) ? [] : evidence.pods);
+  if (end === 'lapses') return lapsed(followed, context.now);
+  return end === undefined ? followed : undefined;
+}
+
+/** A verdict that has lapsed stands again if an accused version comes back. A workload that returns is judged like any other. */
+function followWarning(context: StartContext, before: FailedWorkload, { isExposed }: Facts): FailedWorkload {
+  const followed = { ...before, accused: followAccused(context, before, [], isExposed) };
+  return hasLaterVersion(context, followed) ? followed : { ...followed, stands: true, lapsedAt: undefined };
+}
+
+function followFailure(context: StartContext, before: FailedWorkload, evidence: Evidence, facts: Facts): FailedWorkload {
+  const { time, now } = context;
+  const failing = evidence.sightings.filter(isFailing);
   const wellSince = seemsWell(before, evidence) ? (before.wellSince ?? now) : undefined;
-  // One that runs out of memory is ready for minutes between two crashes.
-  const hasRecovered = evidence.pods.some((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
-  if (hasRecovered && wellSince !== undefined && time >= Date.parse(wellSince) + shortestRun) return undefined;
-
   const failedFor = failureTime(before, time);
   const stands = before.stands === true || failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
   const hasNewTarget = before.hasNewTarget === true && !failing.some(({ node }) => node.state === 'done');
-  const { kind, name, lastingName, witness, trouble, seen, seenAt } = before;
+  const { kind, name, lastingName, witness, trouble, nodes, seen, seenAt } = before;
   const common = { kind, name, lastingName, witness, trouble, nodes, seen, seenAt, wellSince, hasNewTarget: hasNewTarget || undefined };
   if (!stands && failing.length === 0) return { ...common, failedFor };
   if (!stands) return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
 
-  const { unattendedSince = now, trials, notified, goneSince } = before;
-  const unattended = isBeingFixed(context, common, evidence, roles) ? {} : { unattendedSince, trials, notified };
   const culprits = failing.map(({ node }) => node);
-  const accused = followAccused(context, { ...before, hasNewTarget }, culprits, isExposed);
-  return followLapse(context, { ...common, stands, ...unattended, accused, goneSince }, evidence.hasPods);
+  const accused = followAccused(context, { ...before, hasNewTarget }, culprits, facts.isExposed);
+  const { unattendedSince = now, notified, goneSince = now } = before;
+  // Any host that has been updated since may have the fix.
+  const isSameUpdate = before.accused === undefined || (before.accused.until === accused.until && before.accused.isLeft === accused.isLeft);
+  const trials = isSameUpdate ? before.trials : undefined;
+  const unattended = isBeingFixed(context, common, evidence, facts.roles) ? {} : { unattendedSince, trials, notified };
+  const isOld = ({ spec }: Pod): boolean => facts.witnesses.isOld(spec?.nodeName ?? '');
+  const onOtherNodes = evidence.all.filter((pod) => pod.spec?.nodeName !== undefined && !isOld(pod));
+  const failingPods = failing.map(({ pod }) => pod);
+  return {
+    ...common,
+    stands,
+    ...unattended,
+    accused,
+    goneSince: cannotClearVersion(before, evidence.all, isOld, time) ? goneSince : undefined,
+    ...(!hasNewTarget && followBystanders(before, onOtherNodes, failingPods)),
+  };
 }
 
 /** A pod that restarts where the workload failed has proved nothing. */

@@ -8,10 +8,11 @@ import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { answered, type Harm, isAboutAll, unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { failureTime, isAccepted, isAllowed } from './failed-workloads.js';
+import { failureTime, isExplainedByOldNodes } from './failed-workloads.js';
 import { isJustBack } from './kept-slots.js';
 import { isNodeDown } from './known-versions.js';
 import { startupAllowance } from './pods.js';
+import { isAccepted, isAllowed } from './verdict-ends.js';
 import type { Finding, Witnesses } from './witnesses.js';
 import { namedWorkloadOf } from './workload-names.js';
 
@@ -104,9 +105,7 @@ export function followHarms(
   witnesses: Witnesses,
 ): RolloutProgress['harms'] {
   const { rules, now } = context;
-  const cleared = failedWorkloads.filter(
-    (each) => isAccepted(context, each.name) || isAllowed(context, each) || witnesses.failsOnOldNodes(each.witness, each.trouble),
-  );
+  const cleared = failedWorkloads.filter((each) => isAllowed(context, each) || isExplainedByOldNodes(witnesses, each));
   const isExplained = ({ subject }: Sign): boolean =>
     subject !== undefined && (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
   const isOfAccepted = ({ node }: Sign): boolean => node !== undefined && isAccepted(context, node);

@@ -113,6 +113,10 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   return { kind: cannotRun || hasError ? 'fails' : 'unready', stage, hasError, text: textOf(pod, error), until };
 }
 
+/** Whether the pod has more trouble than a start explains. A crash loop shows as ready between two crashes. */
+export const isTroubled = (pod: Pod, time: number): boolean =>
+  (symptomOf(pod, time, undefined)?.stage ?? 'starting') !== 'starting' || crashedWithin(pod, longestBackoff, time);
+
 /** The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards counting too few workloads. */
 function familyOf(pod: Pod): string {
   const { kind = '', name = podName(pod) } = controllerOf(pod) ?? {};

@@ -183,8 +183,11 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
     if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') return true;
     if (known.has(podEntry(pod)) || track?.baseline?.unready.includes(lastingNameOf(pod))) return true;
-    if (known.has(workloadEntry(pod, kind)) || known.has(`${podName(pod)} ${kind}`)) return true;
-    return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
+    const { troubles, well } = factsOf(peersOf(pod));
+    // An outage is over once a pod is well on an old node. A workload that restarts now and then is well in between.
+    const isOver = well !== undefined && kind !== 'restarts';
+    if ((known.has(workloadEntry(pod, kind)) && !isOver) || known.has(`${podName(pod)} ${kind}`)) return true;
+    return troubles.includes(kind) || hasWrongTag(pod);
   }
 
   const isMissed = (pod: Pod): boolean => factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);

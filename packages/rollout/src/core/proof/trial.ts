@@ -9,14 +9,16 @@ import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
+import { isBystander } from '../observe/bystanders.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
+import { hasLaterVersion } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { type RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 import type { Health } from '../observe/illness.js';
 import { drainStartOf, evictionStartOf } from '../observe/nodes.js';
-import { isActive, isCrashLooping, loadingAllowance, shouldBeReady, startupAllowance } from '../observe/pods.js';
+import { isActive, isCrashLooping, isServing, loadingAllowance, shouldBeReady, startupAllowance } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { belongsToNode, type Finding, witnessKey } from '../observe/witnesses.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
@@ -99,13 +101,26 @@ export function dueRetrial(context: StartContext, progress: RolloutProgress, see
   if (!isFree || updated.length === 0 || arePodsToStay(context, seen)) return undefined;
   const wanted = verdicts.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
   if (wanted.length === 0) return undefined;
-  return (name: string): boolean => witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
+  const isSpared = lastReadyPods(context, verdicts);
+  return (name: string): boolean => !isSpared(name) && witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
+}
+
+/** Returns a function that says whether a node has the last ready pods of a workload that its drain would send to a version known as bad. */
+function lastReadyPods(context: StartContext, verdicts: readonly FailedWorkload[]): (name: string) => boolean {
+  const atRisk = verdicts.filter((each) => !hasLaterVersion(context, each));
+  const nodesOf = (workload: FailedWorkload): ReadonlySet<string | undefined> =>
+    new Set(context.pods?.filter((pod) => isServing(pod) && isPodOf(workload, pod)).map(({ spec }) => spec?.nodeName));
+  const places = atRisk.map(nodesOf);
+  return (name) => places.some((nodes) => nodes.size === 1 && nodes.has(name));
 }
 
 /** The workloads that stand against the version, unless one of them is on an updated node and so is being tried already. */
-function absentWorkloads({ podsOn }: StartContext, { verdicts, updated, harms = [] }: Health) {
+function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] }: Health) {
+  // Beside a pod that the version has spared, one more that runs would prove nothing. But that pod does not try a later version.
+  const isTrying = (pod: Pod, workload: FailedWorkload): boolean =>
+    isActive(pod) && isPodOf(workload, pod) && !(isBystander(workload, pod) && hasLaterVersion(context, workload));
   const isTriedOn = (node: RolloutNode, workload: FailedWorkload): boolean =>
-    podsOn(node.name).some((pod) => isActive(pod) && isPodOf(workload, pod)) && !hasRecoveredThere(harms, workload, node);
+    context.podsOn(node.name).some((pod) => isTrying(pod, workload)) && !hasRecoveredThere(harms, workload, node);
   const isBeingTried = updated.some((node) => verdicts.some((each) => isTriedOn(node, each)));
   return isBeingTried ? [] : verdicts.filter(({ trials = 0 }) => trials < mostTrials);
 }

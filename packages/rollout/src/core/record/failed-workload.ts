@@ -45,9 +45,12 @@ export interface FailedWorkload {
   readonly trials?: number | undefined;
   /** The notifications that have been sent since the last fix. */
   readonly notified?: readonly string[] | undefined;
-  /** Once it stands: against which versions, and since when it has had no pod. */
+  /** Once it stands: against which versions, and since when it has had no pod, or has failed on old nodes too. */
   readonly accused?: Accused | undefined;
   readonly goneSince?: string | undefined;
+  /** Hashes of the pods that have failed, and when the newest pod that ran beside them was created, in milliseconds. */
+  readonly failedPods?: readonly string[] | undefined;
+  readonly bystandersUntil?: number | undefined;
   /** Since when its verdict is only a warning. It stands again if an accused version comes back. */
   readonly lapsedAt?: string | undefined;
 }
@@ -72,6 +75,8 @@ export const failedWorkloadShape = object(
     notified: list(text),
     accused: object({ targets: list(text), kernels: list(text), until: amount, isLeft: flag }, ['targets', 'kernels', 'until']),
     goneSince: recent,
+    failedPods: list(text),
+    bystandersUntil: amount,
     lapsedAt: recent,
   },
   ['kind', 'name', 'lastingName', 'witness', 'trouble', 'nodes', 'seen', 'seenAt'],

@@ -140,7 +140,8 @@ export interface PoolWarning {
     /** A person or a repair tool has requested the update of a node. The message says what it waits for. */
     | 'UPDATE_REQUESTED'
     /**
-     * A workload failed on an earlier version, and then had no pod for seven days. Later versions are rolled out without waiting for it.
+     * A workload failed on an earlier version, and then had no pod, or failed on old nodes too, for seven days. Later versions are
+     * rolled out without waiting for it.
      * Fix: If you deploy the workload again, check that it runs.
      */
     | 'WORKLOAD_GONE';

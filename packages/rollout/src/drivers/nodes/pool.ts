@@ -44,7 +44,7 @@ import {
   targetOf,
 } from './reports.js';
 import { requestsOf } from './requests.js';
-import { recordOf, setAsideOf, sharingOf } from './sharing.js';
+import { isOutOfService, recordOf, setAsideOf, sharingOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
@@ -153,7 +153,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isKept = (node: Node): boolean => (isUnwell(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
   const members = [...selected.filter((node) => !leftAlone.has(node)), ...(tracked.size > 0 ? all.filter(isKept) : [])];
   const outdated = members.filter((node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)));
-  const useOf = (node: string) => sharing?.useOf(node);
+  // A node on which an application fails may take our update. Until it has, that failure is the other pool's to judge.
+  const isSuspected = (node: string): boolean => sharing?.useOf(node) === 'suspect';
+  const useOf = (node: string) => (isSuspected(node) && answers.get(node) === 'outdated' ? undefined : sharing?.useOf(node));
   const ours = [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)];
   const target = targetOf(revision, record, ours, outdated);
   // Another pool has the node, or has marked it last and we have no use for it. Its marks are that pool's to change.
@@ -224,7 +226,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return {
       ...each,
       isOnRequest: requested.isOnRequest,
-      ...((useOf(each.name) ?? 'canary') !== 'canary' && { isLent: true, isAvailable: false, isWorking: false }),
+      ...(isSuspected(each.name) && { isLent: true }),
+      ...(isOutOfService(useOf(each.name)) && { isLent: true, isAvailable: false, isWorking: false }),
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? (requested.target ?? target) : undefined,
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
@@ -248,6 +251,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         staging: { checksum: revision },
         isStanding: true,
         statedVersion: [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
+        statesTarget: Boolean(pool.spec.target),
         statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
         followTargets: () => ({
           progress: record?.progress,

@@ -5,6 +5,7 @@ import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, poolNamedIn, readMarks, stagingOf } from '@gardener-inplace/node-state/internal';
+import { verdictsAmong } from '../../core/observe/failed-workloads.js';
 import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, listed, nameOf, own } from '../../objects/helpers.js';
@@ -33,7 +34,7 @@ export function setAsideOf(pool: InPlacePool, nodes: readonly Node[]): ReadonlyM
   return setAsideNodes([pool.metadata], nodes, progress, (node) => isNodeOf(pool, progress, node));
 }
 
-/** What a pool has to do with a node, the strongest first. Only a `canary` is in service. */
+/** What a pool has to do with a node, the strongest first. */
 const uses = {
   failed: 'has failed under',
   claimed: 'is being updated by',
@@ -41,21 +42,27 @@ const uses = {
   returning: 'is being returned to service by',
   ill: 'has been unhealthy since its update by',
   unwell: 'has not proved healthy since its update by',
+  suspect: 'has a failed application in',
   canary: 'is a canary of',
 } as const;
 
 type Use = keyof typeof uses;
 
+export const isOutOfService = (use: Use | undefined): boolean => use !== undefined && use !== 'suspect' && use !== 'canary';
+
 function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
   const [name, record, all] = [nameOf(pool), recordOf(pool), [...nodes.values()]];
-  const { tracked = [], ill = {}, canaries = [] } = { ...record?.memory, ...record?.progress };
+  const { tracked = [], ill = {}, canaries = [], failedWorkloads } = { ...record?.memory, ...record?.progress };
+  const verdicts = failedWorkloads === undefined ? [] : verdictsAmong({ setAside: setAsideOf(pool, all) }, failedWorkloads);
   const unwell = new Set([...Object.keys(ill), ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : []))]);
   const members = new Map(all.filter((node) => selectsNode(pool, node) || unwell.has(nameOf(node))).map((node) => [nameOf(node), node]));
   const isProving = stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
   for (const each of isProving && pool.spec.paused !== true ? canaries : []) used.set(each, 'canary');
   for (const each of tracked) if (each.state !== 'back') used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
-  for (const each of Object.keys(ill)) used.set(each, 'ill');
+  // A verdict keeps its pool stopped wherever the node is, so the pool need not keep the node.
+  const suspects = verdicts.flatMap((each) => each.nodes);
+  for (const each of Object.keys(ill)) used.set(each, suspects.includes(each) && !isOutOfService(used.get(each)) ? 'suspect' : 'ill');
   const slots = slotsOf(record, (each) => nodes.get(each), []);
   for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) used.set(each, 'granted');
   for (const [each, node] of members) {
@@ -68,6 +75,9 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const { status, reason } = findCondition(pool, 'Complete') ?? {};
   return {
     ...{ name, members, used, policy, limit, ill: Object.keys(ill) },
+    /** The workload whose failure stops the pool. */
+    stoppedBy: verdicts[0]?.name,
+    suspects,
     // Limits go by names across pools, so here any Node with the name of one that is gone counts.
     setAside: setAsideNodes([pool.metadata], all, record?.progress ?? record?.memory),
     ...{ isComplete: status === 'True', isManual: pool.spec.orchestrationType === 'Manual' },
@@ -84,12 +94,17 @@ type Sharer = ReturnType<typeof readPool>;
 type Hindrance = Blocker & { readonly behind?: readonly string[] };
 
 /** Whether a node comes back without a person. One that no pool uses is down. */
-const comesBack = (use: Use | undefined): boolean => use !== undefined && use !== 'failed' && use !== 'ill';
+const comesBack = (use: Use | undefined): boolean => use !== undefined && use !== 'failed' && use !== 'ill' && use !== 'suspect';
 
 const waitFor = (cause: string, isPlanned = true): Blocker =>
   isPlanned
     ? blocked('OTHER_POOL_BUSY', cause)
     : blocked('OTHER_POOL_FIRST', cause, { help: 'retry or repair the nodes that are named, or set them aside' });
+
+const waitForVerdict = ({ name, stoppedBy }: Sharer): Blocker =>
+  blocked('OTHER_POOL_FIRST', `the failure of ${stoppedBy} has stopped pool ${name}, and any update may bring the same version`, {
+    help: `end the stop of pool ${name}, as its status says`,
+  });
 
 /** Undefined if no other pool selects one of this pool's nodes. */
 export function sharingOf(
@@ -127,7 +142,7 @@ export function sharingOf(
         [...by.used]
           .filter(
             ([name, use]) =>
-              use !== 'canary' && (members.has(name) || (!byName.has(name) && overlapping.some((each) => nameOf(each) === by.name))),
+              isOutOfService(use) && (members.has(name) || (!byName.has(name) && overlapping.some((each) => nameOf(each) === by.name))),
           )
           .filter(([name]) => ![setAside, self.setAside, by.setAside].some((aside) => isLeftOut(aside, name)))
           .map(([name]) => [name, by] as const),
@@ -158,7 +173,7 @@ export function sharingOf(
   /** A pool that has waited longer goes first if we are in its way, or if the slot that it waits for has come free. */
   const keyOf = ({ queued, name }: Sharer): string => `${queued?.since ?? '~'} ${name}`;
   const isIdle = (name: string): boolean =>
-    [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every((use) => use === 'canary');
+    [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every((use) => !isOutOfService(use));
   const ahead = rivals.filter((each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true);
 
   function gateAmong(among: readonly Sharer[]) {
@@ -166,12 +181,16 @@ export function sharingOf(
     const ill = among.flatMap((by) => by.ill.flatMap((name) => (self.members.has(name) && !self.setAside.has(name) ? { name, by } : [])));
     return (name: string, away: readonly string[]): Hindrance | undefined => {
       const { pool: by, use } = holderOf(name, among) ?? {};
-      if (by !== undefined) return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
+      if (by !== undefined && use !== 'suspect') return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
       const chosen = rivalsOn(name).find((each) => each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor]);
       if (self.isManual && chosen !== undefined) return waitFor(`${name} is selected for pool ${chosen.name}`);
       // Only another update helps a node that is unwell.
       if (['ill', 'unwell'].includes(self.used.get(name) ?? '') || ill.some((each) => each.name === name)) return undefined;
-      const first = ill.find((each) => !self.ill.includes(each.name));
+      // All that a stopped pool starts is its own fix.
+      const stopsUs = (other: Sharer): boolean => other.stoppedBy === undefined || self.stoppedBy === undefined;
+      const stopped = rivalsOn(name).find((each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name));
+      if (stopped !== undefined) return waitForVerdict(stopped);
+      const first = ill.find((each) => !self.ill.includes(each.name) && stopsUs(each.by));
       if (first !== undefined) return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
       for (const limit of limits) {
         const found = limit(name, away);

@@ -1,0 +1,56 @@
+// Which nodes may start while a pool is stopped, because their update may end the stop.
+import { own } from '../../objects/helpers.js';
+import type { RolloutNode } from '../node.js';
+import type { Observation } from '../observation.js';
+import { exposedIn } from '../observe/exposed.js';
+import { lapsesAt, week } from '../observe/lapse.js';
+import { mayHaveAccusedKernel } from '../observe/later-versions.js';
+import { isLeftOut } from '../record/set-aside.js';
+
+/**
+ * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
+ * the pool's new target, or the next reboot of a host that has the version, or else of another host.
+ */
+export function takesFix(seen: Observation, each: RolloutNode): boolean {
+  const { context, progress, ill, verdicts } = seen;
+  if (each.isOnRequest === true) return false;
+  if (mayBringLaterVersion(seen, each)) return true;
+  if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
+  const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
+  const isDue = isNextReboot || verdicts.every(({ hasNewTarget }) => hasNewTarget) || context.time >= otherHostAt(seen);
+  const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
+    name !== each.name && (state === 'updating' || state === 'failed' || (isOfThisRollout === true && !isLeftOut(context.setAside, name)));
+  return isDue && !context.nodes.some(isCanary);
+}
+
+/**
+ * A pool that names no version learns of a later one only from a host that has the accused one. If none is left, another host may become
+ * that one a week after the failure. Returns that time in milliseconds, or infinity.
+ */
+export function otherHostAt({ context, progress, verdicts }: Observation): number {
+  const { isStanding, statedVersion, isTargetKnown, nodes, setAside } = context;
+  const namesVersion = isStanding === true ? statedVersion !== undefined : isTargetKnown !== false;
+  if (namesVersion || verdicts.length === 0) return Infinity;
+  const isExposed = exposedIn(progress);
+  if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
+  // The host that was updated last may have gone too, and the next one waits for a week again.
+  return Math.max(...verdicts.map(({ seenAt, accused }) => Math.max(Date.parse(seenAt), accused?.until ?? 0))) + week;
+}
+
+/** Whether all that stops a standing pool would lapse if it had a later version. */
+function awaitsLaterVersion({ context, verdicts, findings }: Observation): boolean {
+  const areGone = verdicts.length > 0 && verdicts.every((each) => context.time >= lapsesAt(each));
+  return context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting');
+}
+
+/** The ill node may be held, or never ask again. So any host that has the version already may then go, one at a time. */
+function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
+  const { context, progress, verdicts } = seen;
+  if (!awaitsLaterVersion(seen) || !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))) return false;
+  return exposedIn(progress)(each.name) && !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating');
+}
+
+/** Only ill nodes take a fix together. */
+export function roomForFix(seen: Observation): number {
+  return (seen.verdicts.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen) ? 1 : Infinity;
+}

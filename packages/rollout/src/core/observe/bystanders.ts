@@ -1,0 +1,42 @@
+// A version may break only some pods of a workload. The others were there all along, so they show nothing once the failing ones have left.
+import type { Pod } from '@gardener-inplace/api';
+import { podName } from '../../objects/helpers.js';
+import { timeOf } from '../../objects/time.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import { shortHash } from './exposed.js';
+import { belongsToNode, witnessKey } from './witnesses.js';
+
+/** This keeps the record small. One pod that recovers is enough. */
+const maximumFailedPods = 10;
+
+const keyOf = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
+const createdAt = ({ metadata }: Pod): number => Math.max(0, timeOf(metadata?.creationTimestamp) ?? 0);
+
+/** Whether the pod was there when the workload last failed, and has not failed itself. A pod that belongs to its node is never replaced. */
+export function isBystander({ bystandersUntil, failedPods = [], hasNewTarget }: FailedWorkload, pod: Pod): boolean {
+  if (bystandersUntil === undefined || hasNewTarget === true || belongsToNode(pod)) return false;
+  return createdAt(pod) <= bystandersUntil && !failedPods.includes(keyOf(pod));
+}
+
+/**
+ * Brings up to date what `isBystander` reads.
+ *
+ * @param pods the workload's pods on nodes that may have the version
+ * @param failing those of them that fail now
+ */
+export function followBystanders(
+  before: FailedWorkload,
+  pods: readonly Pod[],
+  failing: readonly Pod[],
+): Pick<FailedWorkload, 'bystandersUntil' | 'failedPods'> {
+  const { bystandersUntil, failedPods } = before;
+  if (failing.length === 0) return { bystandersUntil, failedPods };
+  const present = new Set(pods.map(keyOf));
+  const recovered = failedPods?.filter((key) => present.has(key)) ?? [];
+  const failed = new Set([...recovered, ...failing.map(keyOf).sort()]);
+  // A new release starts while the one before still fails, and may be the repair.
+  const templates = new Set(failing.map(witnessKey));
+  const others = pods.filter((pod) => templates.has(witnessKey(pod)) && !failed.has(keyOf(pod)));
+  const newest = others.reduce((latest, pod) => Math.max(latest, createdAt(pod)), bystandersUntil ?? -Infinity);
+  return { bystandersUntil: newest === -Infinity ? undefined : newest, failedPods: [...failed].slice(0, maximumFailedPods) };
+}
