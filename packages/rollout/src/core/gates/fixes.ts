@@ -1,5 +1,6 @@
 // Which nodes may start while a pool is stopped, because their update may end the stop.
 import { own } from '../../objects/helpers.js';
+import { timeOf } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
@@ -34,7 +35,7 @@ export function otherHostAt({ context, progress, verdicts }: Observation): numbe
   const isExposed = exposedIn(progress);
   if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
   // The host that was updated last may have gone too, and the next one waits for a week again.
-  return Math.max(...verdicts.map(({ seenAt, accused }) => Math.max(Date.parse(seenAt), accused?.until ?? 0))) + week;
+  return Math.max(timeOf(progress.lastEndedAt) ?? 0, ...verdicts.map(({ seenAt }) => Date.parse(seenAt))) + week;
 }
 
 /** Whether all that stops a standing pool would lapse if it had a later version. */

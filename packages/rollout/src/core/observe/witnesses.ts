@@ -94,6 +94,13 @@ export const witnessKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).to
 /** The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that a whole workload has. */
 const podEntry = (pod: Pod): string => (belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod));
 const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${kind}`;
+
+/** The entry of a workload ends with the number of its pods that were well on old nodes meanwhile, if any were. */
+function splitEntry(entry: string): readonly [entry: string, well: number] {
+  const [, trouble = entry, well = 0] = /^(.* (?:fails|unready)) (\d+)$/.exec(entry) ?? [];
+  return [trouble, Number(well)];
+}
+
 const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
 const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
@@ -119,7 +126,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   const factsOf = memoized((peers: readonly Pod[]) => {
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
     // A crash loop shows as ready between two crashes.
-    const well = old.find((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
+    const well = old.filter((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
     const areLooping = old.every((pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time));
     // One broken replica must not excuse the others.
     const troubles = kinds.filter((kind) => old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length));
@@ -127,6 +134,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     return { troubles, well, hasRun, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
   });
   const known = new Set(broken);
+  const wellDuring = lazy(() => new Map(broken.map(splitEntry).sort(([, a], [, b]) => a - b)));
 
   /** A DaemonSet with a wrong image tag stops at its first pod, wherever that is. */
   function hasWrongTag(pod: Pod): boolean {
@@ -183,11 +191,14 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
     if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') return true;
     if (known.has(podEntry(pod)) || track?.baseline?.unready.includes(lastingNameOf(pod))) return true;
-    const { troubles, well } = factsOf(peersOf(pod));
-    // An outage is over once a pod is well on an old node. A workload that restarts now and then is well in between.
-    const isOver = well !== undefined && kind !== 'restarts';
-    if ((known.has(workloadEntry(pod, kind)) && !isOver) || known.has(`${podName(pod)} ${kind}`)) return true;
-    return troubles.includes(kind) || hasWrongTag(pod);
+    if (isTroubleLasting(pod, kind) || known.has(`${podName(pod)} ${kind}`)) return true;
+    return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
+  }
+
+  /** Trouble of a whole workload is over once more of its pods are well on old nodes. Between two restarts, any pod is well. */
+  function isTroubleLasting(pod: Pod, kind: Kind): boolean {
+    const wellThen = wellDuring().get(workloadEntry(pod, kind));
+    return wellThen !== undefined && (kind === 'restarts' || factsOf(peersOf(pod)).well.length <= wellThen);
   }
 
   const isMissed = (pod: Pod): boolean => factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
@@ -200,7 +211,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const { ready, well } = factsOf(peersOf(pod));
     const before = own(wasReady, witnessKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
-    if (well !== undefined && well !== pod) return `${workload} is healthy on nodes without the update`;
+    if (well.length > 0 && well[0] !== pod) return `${workload} is healthy on nodes without the update`;
     if (before !== undefined) return `${workload} had ${before} ready pods before the update, and has ${ready}`;
     return belongsToNode(pod) ? `${workload} does not fail on any node without the update` : undefined;
   }
@@ -240,6 +251,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
 
   function remember(nodes: readonly string[]): Memory {
     const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Set(known)];
+    const ended = new Set<string>();
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
@@ -247,7 +259,8 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
       const count = Math.max(peers.every(isServing) ? 0 : (counts.get(key) ?? 0), factsOf(peers).ready);
       if (isWitness) counts.delete(key);
       if (isWitness) counts.set(key, count);
-      for (const kind of kinds) if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) entries.delete(workloadEntry(pod!, kind));
+      const gone = kinds.filter((kind) => !peers.some((peer) => has(peer, kind) || has(peer, 'fails')));
+      for (const kind of gone) ended.add(workloadEntry(pod!, kind));
       // What an earlier version has broken excuses nothing.
       const old = here.filter((each) => isOld(nodeOf(each)));
       for (const each of old) {
@@ -259,10 +272,13 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
       for (const peer of isWitness && old.length > 0 ? peers : [])
         if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') entries.add(`${podName(peer)} unready`);
     }
+    for (const entry of known) if (ended.has(splitEntry(entry)[0])) entries.delete(entry);
     const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
     for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
       if (hasWrongTag(pod)) entries.add(podEntry(pod));
-      for (const kind of factsOf(peersOf(pod)).troubles) entries.add(workloadEntry(pod, kind));
+      const { troubles, well } = factsOf(peersOf(pod));
+      const count = (kind: Kind): string => (kind === 'restarts' || well.length === 0 ? '' : ` ${well.length}`);
+      for (const kind of troubles) entries.add(workloadEntry(pod, kind) + count(kind));
     }
     const newest = bounded([...entries].reverse(), maximumCharacters).toReversed();
     return {

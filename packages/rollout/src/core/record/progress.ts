@@ -113,7 +113,10 @@ export interface RolloutProgress {
   readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
   /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
   readonly unseenSince?: string | undefined;
-  /** Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps followed by a node or a kind of trouble. */
+  /**
+   * Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps followed by a node, or by a kind of trouble
+   * and the number of pods that were well.
+   */
   readonly broken?: readonly string[] | undefined;
   /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
   readonly wasReady?: Readonly<Record<string, number>> | undefined;

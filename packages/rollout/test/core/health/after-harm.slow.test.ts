@@ -54,7 +54,6 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   it.each<[string, Deed]>([
     ['is accepted', (pool) => pool.setAside('apps/web', { as: 'accepted' })],
     ['may change', (pool) => allow(pool, 'apps/web')],
-    ['fails on old nodes too', (pool) => (pool.pods = [...pool.pods, app('web', 'node-06', crashing)])],
   ])('none has to if the application %s', (_, end) => {
     const pool = harmed(kind, policy, crash);
     expect(startsAfter(pool, end)).toBe(3);

@@ -3,15 +3,14 @@ import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { awaitedNamespaces } from '../../../src/reading.js';
 import { kinds } from '../../stories/kinds.js';
-import { InPlace } from '../../stories/plain-pools.js';
 import { matrixWith } from '../../support/matrix.js';
 import { first, fourth, type Rollout, second, third } from './rollouts.js';
+import { kernel, WithoutTarget } from './without-target.js';
 import { app, automatic, crashing, every, finishes, land } from './workloads.js';
 
 const day = 1440;
 const week = 7 * day;
 const withCanary = { canary: 1, soak: '10m' };
-const kernel = (kernelVersion: string | undefined) => (kernelVersion === undefined ? {} : { status: { nodeInfo: { kernelVersion } } });
 const isWarned = (pool: Rollout): boolean => pool.report().warnings.some(({ code }) => code === 'WORKLOAD_GONE');
 const blamed = (pool: Rollout): string | undefined => pool.report().poolStatus.needsPerson?.action?.workload;
 
@@ -90,22 +89,6 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect([finishes(pool), pool.started.length, blamed(pool), isWarned(pool)]).toEqual([false, 2, 'apps/web', false]);
   });
 });
-
-class WithoutTarget extends InPlace {
-  override snapshot() {
-    const snapshot = super.snapshot();
-    const { target: _, ...spec } = snapshot.pool.spec;
-    const pool = { ...snapshot.pool, spec };
-    return { ...snapshot, pool, pools: [pool] };
-  }
-
-  /** The host asks for a reboot, and gets it. */
-  reboot(name: string, kernelVersion?: string): this {
-    this.updated.delete(name);
-    this.update(name, kernel(kernelVersion));
-    return this;
-  }
-}
 
 describe.each([{}, withCanary])('an InPlacePool without a target, with %j', (policy: PoolPolicy) => {
   function aWeekLater(accused?: string): WithoutTarget {

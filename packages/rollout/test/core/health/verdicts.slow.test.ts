@@ -9,6 +9,8 @@ import { afterFirst, app, automatic, becomes, crashing, daemon, database, draini
 
 const cordon = (unschedulable: true | null) => ({ spec: { unschedulable } });
 const withCanary = { canary: 1, soak: '10m' };
+/** With this pod, a retrial does not take the last one. */
+const spare = app('web', 'elsewhere');
 const needOf = (pool: Rollout) => pool.report().poolStatus.needsPerson;
 
 /** The pod of a Deployment. */
@@ -49,7 +51,6 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
 
   it.each<[string, (pool: Rollout) => unknown]>([
     ['runs on the node', (pool) => becomes(pool, app('web', first))],
-    ['fails on old nodes too', (pool) => (pool.pods = [app('web', second, crashing)])],
     ['may change', (pool) => (pool.policy = { ...pool.policy, mayChange: ['apps/web'] })],
     ['is on a node that is accepted', (pool) => pool.setAside(first, { as: 'accepted' })],
   ])('it ends when the workload %s', (_, end) => {
@@ -289,15 +290,15 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
 
   it('force neither a pod nor an update for a trial', () => {
     const pool = withVerdict(kind, { drainTimeout: '2m', onDrainTimeout: 'force' });
-    Object.assign(pool, { pods: [app('web', third)], evictions: {}, refusal: () => 'admission webhook "web" denied the request' });
+    Object.assign(pool, { pods: [app('web', third), spare], evictions: {}, refusal: () => 'admission webhook "web" denied the request' });
     for (let minute = 0; minute < 15; minute += 1) pool.after(1);
-    expect([pool.started.length, pool.pods.length, pool.state()]).toEqual([4, 1, '']);
+    expect([pool.started.length, pool.pods.length, pool.state()]).toEqual([4, 2, '']);
   });
 
   describe.each([{}, withCanary])('with %j', (policy) => {
     it('try a workload that has left the updated nodes, and give its node back', () => {
       const pool = withVerdict(kind, policy);
-      pool.pods = [app('api', second), app('web', third)];
+      pool.pods = [app('api', second), app('web', third), spare];
       pool.after(0);
       land(pool, app('web', first)).after(0);
       expect([pool.started, pool.state(), isOrdered(pool, third)]).toEqual([[first, third], 'away 3', false]);
@@ -311,7 +312,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
     ])('update no node, and stop after three trials, if it %s', (_, landed) => {
       const pool = withVerdict(kind, policy);
       for (let round = 0; round < 5; round += 1) {
-        pool.pods = [app('web', fourth)];
+        pool.pods = [app('web', fourth), spare];
         pool.after(0);
         land(pool, landed).after(0);
         pool.after(1);

@@ -3,7 +3,7 @@ import { nameOf } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { matrix } from '../../support/matrix.js';
-import { exited, first, fourth, notReady, type Rollout, second, third } from './rollouts.js';
+import { exited, first, fourth, notReady, podOf, type Rollout, second, third } from './rollouts.js';
 import { afterFirst, app, becomes, crashing, daemon, draining, every, finishes, land } from './workloads.js';
 
 const wayBackIn = (pool: Rollout) => pool.report().poolStatus.wayBack;
@@ -40,17 +40,35 @@ function halfway(kind: Kind): Rollout {
 }
 
 describe.each(matrix(every))('%s', (kind, it) => {
-  it('the way back has every pod of every failing workload on updated nodes, and no other', () => {
+  it('the way back has the failing pods of every workload on updated nodes, and no pod that works', () => {
     const pool = failing(halfway(kind), app('web', first, crashing), app('web', second), app('api', second, crashing), app('db', first));
-    expect(podsIn(pool)).toEqual([`api-${second}`, `web-${first}`, `web-${second}`]);
-    expect(wayBackIn(pool)).toMatchObject({ cordon: [first, second], notes: [expect.stringContaining(`too: apps/web-${second}`)] });
+    expect(podsIn(pool)).toEqual([`api-${second}`, `web-${first}`]);
+    expect(wayBackIn(pool)).toMatchObject({ cordon: [first, second], notes: [] });
   });
 
-  it('a ready pod that is deleted last does not end the verdict', () => {
+  describe.each([first, second])('with a pod that stays ready on %s', (node) => {
+    function afterUndo(): Rollout {
+      const pool = failing(halfway(kind), app('web', first, crashing), podOf('ReplicaSet', 'web', node, {}, 'web-stays'));
+      follow(pool);
+      undo(land(pool, app('web', third)).run(4));
+      return pool.run(12);
+    }
+
+    it(`the undo without a fix ends nothing on ${node}, and moves nothing`, () => {
+      const pool = afterUndo();
+      pool.after(1440);
+      expect([pool.started, pool.report().poolStatus.needsPerson?.action?.workload]).toEqual([[first, second], 'apps/web']);
+    });
+
+    it(`a new pod that runs on ${node} ends the verdict`, () => {
+      expect(finishes(land(afterUndo(), podOf('ReplicaSet', 'web', node, {}, 'web-new')))).toBe(true);
+    });
+  });
+
+  it('the failing pod ends the verdict when it recovers beside one that stayed ready', () => {
     const pool = failing(halfway(kind), app('web', first, crashing), app('web', second));
-    follow(pool);
-    land(pool, app('web', second)).run(12);
-    expect(pool.report().poolStatus.needsPerson?.action?.workload).toBe('apps/web');
+    becomes(pool, app('web', first));
+    expect(finishes(pool)).toBe(true);
   });
 
   it('it stays between two crashes', () => {
@@ -122,7 +140,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
 it.each(draining)('%s: the cordons end a drain that tries the workload again', (kind) => {
   const pool = failing(halfway(kind), app('web', first, crashing));
   const { cordon, cordonOwner } = wayBackIn(pool)!;
-  pool.pods = [app('web', fourth)];
+  pool.pods = [app('web', fourth), app('web', 'elsewhere')];
   pool.after(0);
   expect(cordonedIn(pool)).toEqual([fourth]);
   for (const name of cordon) pool.change(name, cordonOf(cordonOwner));
