@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, resources } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, describe, expect, it } from '@jest/globals';
@@ -53,6 +53,17 @@ describe.each(programs)('%s', (program) => {
     await pool.until(happened('RolloutCompleted'));
     const timesIn = (lines: readonly unknown[]) => lines.filter((line) => JSON.stringify(line).includes('delete protected pods')).length;
     expect([timesIn(pool.events), timesIn([...pool.lines, ...pool.warnings])]).toEqual([times, times]);
+  });
+
+  it('warns once of each entry of workloadNamespaces that matches no pod in the cluster', async () => {
+    pool = await startAnyPool(program, { workloadNamespaces: ['shop', 'shpo', 'sh*', 'shop-*'] });
+    const spec = { nodeName: 'of-another-pool', containers: [{ name: 'app', image: 'app' }] };
+    pool.cluster.store.put(resources.pods, { metadata: { namespace: 'shop', name: 'web' }, spec } as never);
+    await pool.start();
+    await pool.wait(2);
+    const entriesIn = (lines: readonly unknown[]) => JSON.stringify(lines).match(/(?<=workloadNamespaces has \\")[^\\]+/g);
+    expect(entriesIn(pool.events)).toEqual(['shpo', 'shop-*']);
+    expect(entriesIn([...pool.lines, ...pool.warnings])).toEqual(['shpo', 'shop-*']);
   });
 
   it('ends without a held node, and starts again once it is released', async () => {

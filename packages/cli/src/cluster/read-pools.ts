@@ -21,6 +21,7 @@ import { poolsByKind } from '../pools/kinds/kinds.js';
 import { Problem } from '../problem/problem.js';
 import type { Output } from '../run-options.js';
 import { type Cluster, refuseGarden } from './cluster.js';
+import { readEmptyNamespaces } from './empty-namespaces.js';
 import { type Lister, podSource, withLister } from './lists.js';
 import { listPoolLeases, readConductorLeases, withFacts } from './pool-facts.js';
 import { ifVisible, isHidden } from './visible.js';
@@ -128,7 +129,18 @@ async function load(
   const volumes = hasClaims(pods ?? []) ? await source.volumes() : [];
   const resourceSlices = needed !== 'none' && isRolling(known) ? await ifVisible(list(target, resources.resourceSlices)) : undefined;
   const objects: ClusterObjects = { ...known, volumes, resourceSlices, ...(pods && { pods }), ...(budgets && { budgets }) };
-  return withFacts(cluster, objects, poolsByKind(objects, deployments !== undefined), needed);
+  const loaded = await withFacts(cluster, objects, poolsByKind(objects, deployments !== undefined), needed);
+  if (needed === 'all') return loaded;
+  const entries = pods === undefined ? [] : namespacesToCheck(loaded, needed);
+  const emptyNamespaces = await readEmptyNamespaces(cluster, list, source, entries, pods ?? []);
+  return { ...loaded, objects: { ...loaded.objects, emptyNamespaces } };
+}
+
+/** The entries of `workloadNamespaces` in the pools whose warnings are shown. */
+function namespacesToCheck({ pools }: LoadedPools, needed: NeededPods): readonly string[] {
+  if (typeof needed === 'string' || needed.policy === undefined) return [];
+  const { subject, policy } = needed;
+  return pools.filter(({ name }) => name === (subject ?? name)).flatMap((pool) => pool.policy(policy).workloadNamespaces ?? []);
 }
 
 /** The last nodes of a rollout are judged after they have lost their marks, so the records count too. */

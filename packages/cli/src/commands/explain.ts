@@ -26,7 +26,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
-  const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject }), call.names?.[0]);
+  const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject, policy }), call.names?.[0]);
   const pools = reportPools(call, loaded, policy, nowOf(call));
   const answer = answerOf(subject, meansNode(call), pools);
   if (answer === undefined) {

@@ -26,7 +26,7 @@ export async function execute(call: Call): Promise<void> {
   if (call.flags.watch) return watch(call, policy);
   // Only JSON and YAML have the notes on each node's pods.
   const about = ['json', 'yaml'].includes(formatOf(call)) ? 'reports' : 'reasons';
-  const needed = { about, subject: call.positionals[0] } as const;
+  const needed = { about, subject: call.positionals[0], policy } as const;
   const { loaded, problem } = call.flags.wait
     ? await (await import('../cluster/await-pools.js')).awaitPools(call, needed, policy)
     : { loaded: await loadPools(call, needed), problem: undefined };

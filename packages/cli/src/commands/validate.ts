@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import type { Node, Pod } from '@gardener-inplace/api';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
@@ -46,11 +46,13 @@ export async function execute(call: Call): Promise<number> {
   // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not stay in memory.
   const entries: (FileObject | Result)[] = [];
   const around: FileObject['value'][] = [];
+  const podNamespaces = new Set<string>();
   let [hasPool, hasLostPods] = [false, false];
   const visit = (object: FileObject): unknown => {
     const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
     const kind = 'value' in entry || entry.line.errors.length === 0 ? kindOf(object.value) : undefined;
     hasPool ||= kind === 'InPlacePool';
+    if (kind === 'Pod') noteNamespace(podNamespaces, object.value);
     // Only pods that follow a pool are kept for it, so that a dump without one costs little memory.
     if (kind === 'InPlacePool' || (kind === 'Pod' && hasPool)) around.push(object.value);
     else if (kind === 'Node') around.push(slimNode(object.value));
@@ -59,7 +61,9 @@ export async function execute(call: Call): Promise<number> {
   };
   await visitObjects(call, files, { visit });
   const commands = commandsFor({ flags: { filename: files, recursive: call.flags.recursive } });
-  const checkPool = hasPool ? (await import('../validation/in-place-pools.js')).poolCheckAmong(around, hasLostPods, commands) : undefined;
+  const checkPool = hasPool
+    ? (await import('../validation/in-place-pools.js')).poolCheckAmong(around, hasLostPods, [...podNamespaces], commands)
+    : undefined;
   const profiles = await readProfiles(
     call,
     entries.filter((entry) => 'value' in entry).filter((entry) => !isPool(entry)),
@@ -90,6 +94,12 @@ const isPool = ({ value }: FileObject): boolean => kindOf(value) === 'InPlacePoo
 function slimNode({ metadata, spec, status }: Node): FileObject['value'] {
   const { name, labels } = metadata ?? {};
   return structuredClone({ kind: 'Node', metadata: { name, labels }, spec, status: { ...status, images: undefined } });
+}
+
+/** Keeps a copy, for the same reason. */
+function noteNamespace(namespaces: Set<string>, { metadata }: Pod): void {
+  const namespace = metadata?.namespace ?? 'default';
+  if (!namespaces.has(namespace)) namespaces.add(structuredClone(namespace));
 }
 
 function lineOf(call: Call, object: FileObject, { errors, depth, note, warnings = [] }: Checked): Line {

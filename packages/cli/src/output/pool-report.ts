@@ -3,6 +3,7 @@ import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { adviceFor } from '../pools/pool-advice.js';
 import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
+import { namespaceWarnings } from '../pools/workload-namespaces.js';
 import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
 import { shorten } from './sanitize.js';
 import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
@@ -18,8 +19,9 @@ export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, poli
     const needsPerson = report.poolStatus.needsPerson !== undefined;
     const advice = { ...known, wait: waitOf(figures, known), needsPerson, controllerNamespace: absence?.namespace };
     const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
+    const unmatched = namespaceWarnings(pool.policy(policy), loaded.objects);
     // Some views show only the first warnings.
-    const warnings = report.warnings.toSorted((a, b) => urgencyOf(b) - urgencyOf(a));
+    const warnings = [...report.warnings, ...unmatched].toSorted((a, b) => urgencyOf(b) - urgencyOf(a));
     return { ...figures, namespace, pool: name, orchestration, advice, report: advisedReport({ ...report, warnings }, advice) };
   });
 

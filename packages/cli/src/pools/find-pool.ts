@@ -48,6 +48,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** Read only while a rollout is running. */
   readonly resourceSlices?: readonly object[] | undefined;
+  /** Set if not all pods were read: the entries of `workloadNamespaces` that are known to match no pod. */
+  readonly emptyNamespaces?: readonly string[];
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
 }
@@ -55,7 +57,12 @@ export interface ClusterObjects extends PoolObjects {
 export type MachineObjects = Pick<PoolObjects, 'deployments' | 'machineSets' | 'machines'>;
 
 /** Which pods a command reads from a cluster: all, none, or those that its question needs. */
-export type NeededPods = 'all' | 'none' | Omit<PodQuestion, 'now'>;
+export type NeededPods = 'all' | 'none' | Question;
+
+interface Question extends Omit<PodQuestion, 'now'> {
+  /** The user's policy, for a command that shows the warnings of pools. Without it, `workloadNamespaces` is not checked. */
+  readonly policy?: PoolPolicy;
+}
 
 export const hasClaims = (pods: readonly Pod[]): boolean =>
   pods.some(({ spec }) => spec?.volumes?.some((volume) => volume.persistentVolumeClaim));
@@ -68,6 +75,12 @@ export function conductorFacts(
   const { namespace, name } = conductorLease(pool);
   const lease = leases.find(({ metadata }) => metadata?.namespace === namespace && metadata.name === name);
   return { lease, shootInfo, replicas, resourceSlices };
+}
+
+/** The policy of a conductor's rollout that has not ended. */
+export function conductorPolicy(objects: ClusterObjects, pool: string): PoolPolicy | undefined {
+  const stored = readConductorRecord(conductorFacts(objects, pool).lease);
+  return stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined;
 }
 
 /** Whether a conductor has begun a rollout of the pool, and not ended it. The conductor may have been stopped since. */

@@ -27,6 +27,8 @@ export interface Pool {
   readonly isAuto: boolean | undefined;
   /** Whether `roll` may keep a Lease for it. */
   readonly mayBeConducted: boolean;
+  /** The user's policy, or else the pool's own. Empty if neither is known. */
+  policy(given: PoolPolicy): PoolPolicy;
   members(): readonly PoolMember[];
   /** Notes on what the command's answer has to do without. */
   unknowns(call: Call): readonly string[];

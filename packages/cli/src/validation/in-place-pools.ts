@@ -1,8 +1,10 @@
 import { judgeInPlacePool } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, isRecord, type Node, type Pod } from '@gardener-inplace/api';
+import { checkPolicy } from '@gardener-inplace/rollout';
 import type { FileObject } from '../files/read-objects.js';
 import type { Commands } from '../output/advised-commands.js';
 import { lostFeatures } from '../pools/in-place-facts.js';
+import { unmatchedAmong } from '../pools/workload-namespaces.js';
 import type { Checked } from './check-object.js';
 
 type Plain = FileObject['value'];
@@ -12,6 +14,8 @@ interface PoolSurroundings {
   readonly pools: readonly InPlacePool[];
   readonly nodes: readonly Node[];
   readonly pods: readonly Pod[];
+  /** Of all pods in the files, including those that are not in `pods`. */
+  readonly podNamespaces: readonly string[];
   /** What was left out, and so is not checked. */
   readonly gap: string | undefined;
 }
@@ -24,15 +28,21 @@ const withoutNamespace = "not checked: whether its Secrets are in the controller
 /** Checks a pool. `old` is the stored one. */
 export type PoolCheck = (object: Plain, old: Plain | undefined) => Checked;
 
-export function poolCheckAmong(objects: readonly Plain[], hasLostPods: boolean, commands: Commands): PoolCheck {
+export function poolCheckAmong(
+  objects: readonly Plain[],
+  hasLostPods: boolean,
+  podNamespaces: readonly string[],
+  commands: Commands,
+): PoolCheck {
   const ofKind = <T>(kind: string) => objects.filter((each) => each['kind'] === kind) as readonly T[];
   const nodes = ofKind<Node>('Node');
   const gap = nodes.length === 0 ? withoutNodes : hasLostPods ? withoutPods : undefined;
-  const surroundings = { pools: ofKind<InPlacePool>('InPlacePool'), nodes, pods: ofKind<Pod>('Pod'), gap };
+  const surroundings = { pools: ofKind<InPlacePool>('InPlacePool'), nodes, pods: ofKind<Pod>('Pod'), podNamespaces, gap };
   return (object, old) => checkPool(object, old, surroundings, commands);
 }
 
-function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, gap }: PoolSurroundings, commands: Commands): Checked {
+function checkPool(object: Plain, old: Plain | undefined, surroundings: PoolSurroundings, commands: Commands): Checked {
+  const { pools, nodes, pods, podNamespaces, gap } = surroundings;
   const pool = object as unknown as InPlacePool;
   const { errors, newErrors, warnings } = judgeInPlacePool(pool, { pools, nodes, old: old as InPlacePool | undefined });
   const note = newErrors.length === 0 ? 'the change adds no error, but the pool stays invalid and is not rolled out' : undefined;
@@ -41,9 +51,16 @@ function checkPool(object: Plain, old: Plain | undefined, { pools, nodes, pods, 
   return {
     depth: 'rules',
     errors: newErrors,
-    warnings: [...warnings, ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands)],
+    warnings: [...warnings, ...unmatchedNamespaces(pool, podNamespaces), ...lostFeatures({ pool, pools: [pool], nodes, pods }, commands)],
     note: gaps.join('; ') || undefined,
   };
+}
+
+function unmatchedNamespaces({ spec }: InPlacePool, podNamespaces: readonly string[]): readonly string[] {
+  const policy = checkPolicy(spec.policy ?? {});
+  if (!policy.ok || podNamespaces.length === 0) return [];
+  const unmatched = unmatchedAmong(policy.value.workloadNamespaces ?? [], podNamespaces);
+  return unmatched.map(({ detail, help }) => `spec.policy: ${detail} in the files; ${help}`);
 }
 
 const namesSecret = ({ spec: { policy } }: InPlacePool): boolean =>

@@ -3,14 +3,14 @@ import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { findCondition, isControlPlaneNode, nameOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { type Informer, readServerVersion } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import type { PoolStatus } from '@gardener-inplace/rollout';
+import { checkPolicy, type PoolStatus } from '@gardener-inplace/rollout';
 import { type InPlacePoolSnapshot, planInPlacePool, planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import { nodesInRecord } from '@gardener-inplace/rollout/reading';
 import { follow, isTaken, nodeNameOf, takenNodes, valuesOf } from '../loop/cluster-caches.js';
 import { type LoopDriver, nothingToDo, type Pass, type Plan, poolIsGone, type PoolView } from '../loop/driver.js';
 import { workOf } from '../loop/events.js';
 import type { Loop } from '../loop/loop.js';
-import { workloadsAround } from '../loop/workloads.js';
+import { namespaceWarnings, workloadsAround } from '../loop/workloads.js';
 import { createStatusWriter, interruptedStatus } from './status.js';
 
 /** Key in the work queue of the nodes whose pool was deleted. No pool can have it. */
@@ -54,6 +54,11 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
   const rolling = (): readonly string[] => cache.list().flatMap((pool) => (isComplete(pool) ? [] : nameOf(pool)));
   // Pools depend on each other through `after`, shared nodes and the control plane.
   follow(cache, loop.enqueue, { poolsOf: (pool) => [nameOf(pool), ...cache.list().map(nameOf), orphansKey] });
+
+  function unmatchedNamespaces({ spec }: InPlacePool): readonly string[] {
+    const policy = checkPolicy(spec.policy ?? {});
+    return policy.ok ? namespaceWarnings(caches, policy.value) : [];
+  }
 
   function planOrphans({ facts }: Pass): Plan {
     const { now, unwritable } = facts();
@@ -103,7 +108,7 @@ export function createInPlacePoolDriver(loop: Loop, cache: Informer<InPlacePool>
           return planOf({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
         },
       },
-      view: () => ({ ...viewOf(pool, found.poolStatus), warnings: snapshot.review.warnings }),
+      view: () => ({ ...viewOf(pool, found.poolStatus), warnings: [...snapshot.review.warnings, ...unmatchedNamespaces(pool)] }),
       calls: () => calls,
       begin: () => [...write.steps, ...decisions],
       // A refused eviction changes no object, but the next plan has to see it.

@@ -3,7 +3,8 @@ import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
 import type { CheckedObject } from '@gardener-inplace/node-state';
-import type { NodeObjects } from '@gardener-inplace/rollout';
+import type { NodeObjects, PoolPolicy } from '@gardener-inplace/rollout';
+import { policyWarnings } from '@gardener-inplace/rollout/policy';
 import { awaitedNamespaces, evictedWorkloads } from '@gardener-inplace/rollout/reading';
 import { type ClusterCaches, nodeNameOf, podsOn, valuesOf } from './cluster-caches.js';
 import { slicesOn } from './optional-caches.js';
@@ -48,6 +49,13 @@ export function unplacedPods(caches: ClusterCaches, budgets: readonly PodDisrupt
   return podsOn(caches, '').filter((pod) =>
     closed.get(namespaceOf(pod))?.some(({ spec }) => matches(spec?.selector ?? {}, pod.metadata.labels ?? {})),
   );
+}
+
+/** The entries of `workloadNamespaces` that match no pod. A plan cannot tell, because it gets only the pods around its pool. */
+export function namespaceWarnings({ pods }: ClusterCaches, { workloadNamespaces = [] }: PoolPolicy): readonly string[] {
+  if (workloadNamespaces.length === 0) return [];
+  const podNamespaces = [...new Set(pods.list().map(namespaceOf))];
+  return policyWarnings({ workloadNamespaces }, 'machines', 'Auto', podNamespaces).map(({ detail, help }) => `${detail}; ${help}`);
 }
 
 export const namespaceOf = ({ metadata }: KubeObject): string => metadata?.namespace ?? '';

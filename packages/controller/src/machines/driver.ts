@@ -17,6 +17,7 @@ import { deletionWarnings } from '../loop/events.js';
 import type { LiveRead } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
 import { createShootInfoReader } from '../loop/shoot-info.js';
+import { namespaceWarnings } from '../loop/workloads.js';
 import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
@@ -124,7 +125,10 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       view:
         key === orphanedSetsKey
           ? undefined
-          : () => ({ ...viewOf(snapshot, statusOfPool(complete, policy, now), decisions), warnings: deletionWarnings(policy) }),
+          : () => ({
+              ...viewOf(snapshot, statusOfPool(complete, policy, now), decisions),
+              warnings: [...deletionWarnings(policy), ...namespaceWarnings(loop.caches, policy)],
+            }),
       // Their target is a hash, which `describeTarget` replaces.
       calls: () =>
         isPostponed || pool.isUnclear ? undefined : dueCalls(complete, policy, now).map((call) => ({ ...call, target: undefined })),

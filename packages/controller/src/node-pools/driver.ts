@@ -6,6 +6,7 @@ import { type LoopDriver, type Facts, nothingToDo, type Pass, type Plan, type Po
 import { deletionWarnings, workOf } from '../loop/events.js';
 import { find } from '../loop/live-nodes.js';
 import type { Loop } from '../loop/loop.js';
+import { namespaceWarnings } from '../loop/workloads.js';
 import { createNodePoolReader, type NodePoolObjects, type NodePoolSource } from './reader.js';
 
 export type NodePoolPlan = Pick<ConductorPlan, 'poolStatus' | 'reliesOn' | 'calls'>;
@@ -102,7 +103,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(loop: Loop, kind
       view: () => ({
         ...view,
         status: plan.poolStatus,
-        warnings: deletionWarnings(kind.policy),
+        warnings: [...deletionWarnings(kind.policy), ...namespaceWarnings(loop.caches, kind.policy)],
         regarding: leaseReference(polled.lease),
       }),
       calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),

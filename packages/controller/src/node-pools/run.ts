@@ -16,6 +16,7 @@ import type { Step } from '../loop/driver.js';
 import { deletionWarnings } from '../loop/events.js';
 import { createLoop, type LoopOptions } from '../loop/loop.js';
 import type { Refusal } from '../loop/perform.js';
+import { namespaceWarnings } from '../loop/workloads.js';
 import { createNodePoolDriver, type NodePoolKind, type NodePoolPlan } from './driver.js';
 import { createOutage, isListing, mayPass, outageMilliseconds } from '../loop/outage.js';
 import { drainCheckObjects } from './reader.js';
@@ -139,12 +140,23 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     onReconciled: () => void (lastPass = clock.monotonic()),
   });
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
+  let unmatched: readonly string[] = [];
+  function warnOfNamespaces(): void {
+    const before = unmatched;
+    unmatched = namespaceWarnings(loop.caches, kind.policy);
+    for (const warning of unmatched) if (!before.includes(warning)) onWarning(warning);
+  }
   const driver = createNodePoolDriver(loop, kind, {
     isFinal: options.isFinal ?? (() => false),
     isDryRun: dryRun !== undefined,
-    onStart: (plan) => options.onStart?.(plan, objectsOf),
+    onStart(plan) {
+      // Before a person confirms the rollout.
+      warnOfNamespaces();
+      return options.onStart?.(plan, objectsOf);
+    },
     onPlan(plan, { lease }) {
       hasSeenLease ||= lease !== undefined;
+      warnOfNamespaces();
       options.onPlan?.(plan, objectsOf);
     },
     onStep(step, refusal) {

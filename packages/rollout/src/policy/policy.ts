@@ -2,6 +2,7 @@ import { toPlain } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import { own } from '../objects/helpers.js';
 import { type DriverName, type Key, type KeyName, keyRows, policyKeys } from './keys.js';
+import { matchesEntry } from './patterns.js';
 import { canonicalPolicy } from './spellings.js';
 import type { CanonicalPolicy, PoolPolicy, ResolvedPolicy } from './types.generated.js';
 
@@ -91,27 +92,45 @@ function deletionWarnings(policy: PoolPolicy): ReturnType<typeof policyWarnings>
   return details.map((detail) => ({ code: 'DELETES_PROTECTED_PODS', detail, help: 'set onDrainTimeout to give-back or force' }));
 }
 
+/** A mistyped entry would let a bad version pass every check. */
+function namespaceWarnings({ workloadNamespaces = [] }: PoolPolicy, podNamespaces: readonly string[]): ReturnType<typeof policyWarnings> {
+  const unmatched = [...new Set(workloadNamespaces)].filter((entry) => !podNamespaces.some((name) => matchesEntry(entry, name)));
+  return unmatched.map((entry) => ({
+    code: 'NAMESPACE_UNMATCHED',
+    detail: `workloadNamespaces has "${entry}", which matches no pod`,
+    help: 'correct or remove it, since only workloads in the listed namespaces can stop the rollout',
+  }));
+}
+
 /**
  * One warning for each key of a valid policy that deletes protected pods without `onDrainTimeout`, or has no effect under a driver:
  * `machines` is `planPool`, `manual` is `planConductor`, and `nodes` is `planNodes`. `by-hand` gives only the keys that a pool skips on top
  * of that if people select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes` include these warnings.
  *
  * @param orchestrationType `Manual` if people select the nodes, which adds the warnings of `by-hand`. Default: `Auto`.
+ * @param podNamespaces every namespace that has a pod, in any pool. Adds a warning for each entry of `workloadNamespaces` that matches
+ * none of them. The planners leave that out, because they may be given only some pods. Default: not checked.
  * @example policyWarnings({ taintAfterUpdate: true }, 'manual') // [{ code: 'KEY_IGNORED', detail: 'taintAfterUpdate has no effect: …' }]
  */
 export function policyWarnings(
   policy: PoolPolicy,
   driver: 'machines' | 'manual' | 'nodes' | 'by-hand',
   orchestrationType: 'Auto' | 'Manual' = 'Auto',
-): readonly { readonly code: 'DELETES_PROTECTED_PODS' | 'KEY_IGNORED'; readonly detail: string; readonly help: string }[] {
+  podNamespaces?: readonly string[],
+): readonly {
+  readonly code: 'DELETES_PROTECTED_PODS' | 'KEY_IGNORED' | 'NAMESPACE_UNMATCHED';
+  readonly detail: string;
+  readonly help: string;
+}[] {
   if (!drivers.includes(driver)) throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
   const unused = (keys: readonly IgnoredKey[]): ReturnType<typeof policyWarnings> =>
     keys.map(({ key, why }) => ({ code: 'KEY_IGNORED', detail: `${key} has no effect: ${why}`, help: 'remove it from the policy' }));
   const ignored = ignoredKeys(policy, driver);
   if (driver === 'by-hand') return unused(ignored);
-  if (orchestrationType !== 'Manual') return [...deletionWarnings(policy), ...unused(ignored)];
+  const unmatched = podNamespaces === undefined ? [] : namespaceWarnings(policy, podNamespaces);
+  if (orchestrationType !== 'Manual') return [...deletionWarnings(policy), ...unused(ignored), ...unmatched];
   const inManualPool = [...ignored.filter(({ key }) => key !== 'manualMaximumParallel'), ...ignoredKeys(policy, 'by-hand')];
-  return [...deletionWarnings(policy), ...unused(inManualPool)];
+  return [...deletionWarnings(policy), ...unused(inManualPool), ...unmatched];
 }
 
 /** Without what `resolvePolicy` derives, which a stored policy may not contain. A default drain timeout would read as one that was set. */

@@ -1,6 +1,7 @@
 import { minute } from '../objects/time.js';
 import { checkPolicyInUse } from './check.js';
 import { type KeyName, scheduleKeys } from './keys.js';
+import { matchesEntry } from './patterns.js';
 import { millisecondsOf, type CanonicalPolicy, type PoolPolicy, settingOf } from './policy.js';
 import { canonicalPolicy } from './spellings.js';
 
@@ -34,9 +35,8 @@ const shortestSoak = minute;
 
 const scheduleNames = [...Object.keys(scheduleKeys), 'maxUnavailablePer', 'loadBalancerDelay'] as readonly KeyName[];
 
-/** A pattern that ends with `*` is a prefix. */
 function matcherOf(patterns: readonly string[]) {
-  return (name = ''): boolean => patterns.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
+  return (name = ''): boolean => patterns.some((each) => matchesEntry(each, name));
 }
 
 /** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */

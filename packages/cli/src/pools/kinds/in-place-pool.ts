@@ -38,6 +38,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
   }
   const pool: Pool = {
     ...{ name, kind: 'inplacepool', namespace: '', isAuto, mayBeConducted: false },
+    policy: (given) => drainPolicy(given) ?? {},
     members: () =>
       objects.nodes.flatMap((node) => {
         const { obeyed = [] } = assignmentOf(node, objects.inPlacePools ?? []);

@@ -61,6 +61,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
   const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
   const pool: Pool = {
     ...{ name, kind: 'lease', namespace, isAuto, mayBeConducted: false, report },
+    policy: drainPolicy,
     members: () =>
       nodes.map((node) => {
         const state = decodeNode(node);

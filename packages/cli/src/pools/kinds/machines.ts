@@ -19,7 +19,7 @@ import { recordHolder, viewPool } from '@gardener-inplace/rollout/machines';
 import { forGardener } from '../../files/read-policy.js';
 import { limitLines } from '../../output/pool-report.js';
 import { withConfiguredTarget } from '../../output/versions.js';
-import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled } from '../find-pool.js';
+import { type ClusterObjects, conductorFacts, conductorPolicy, ifGiven, isBeingRolled } from '../find-pool.js';
 import type { Pool, PoolFigures } from '../pool.js';
 import { hiddenLease } from './nodes-alone.js';
 
@@ -32,6 +32,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const holder = recordHolder(snapshot.deployments);
   const pool: Pool = {
     ...{ name, kind: 'machinedeployment', namespace, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
+    policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
     members: () =>
       view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
         if (node === undefined || state === undefined) return [];

@@ -4,7 +4,7 @@ import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { Call } from '../../command-line/command.js';
 import { forGardener } from '../../files/read-policy.js';
 import { unknown, withConfiguredTarget } from '../../output/versions.js';
-import { type ClusterObjects, conductorFacts, ifGiven, isBeingRolled, uncheckedPods } from '../find-pool.js';
+import { type ClusterObjects, conductorFacts, conductorPolicy, ifGiven, isBeingRolled, uncheckedPods } from '../find-pool.js';
 import type { Pool } from '../pool.js';
 
 /** What a command has to assume about a pool that has no conductor either. */
@@ -37,6 +37,7 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
   }
   const pool: Pool = {
     ...{ name, kind: undefined, namespace: '', isAuto: undefined, mayBeConducted: true },
+    policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
     members: () =>
       source.members.map((member) => ({
         ...{ ...member, pool, isAuto: undefined },

@@ -108,6 +108,11 @@ export interface PoolWarning {
     | 'KEY_IGNORED'
     /** `maxUnavailable` or `maxSurge` cannot be read, and counts as 0. Fix: Use an integer without quotes, or a percentage. */
     | 'LIMIT_UNREADABLE'
+    /**
+     * An entry of `workloadNamespaces` matches no pod in the cluster. If it is mistyped, the workloads that it was meant for cannot stop
+     * the rollout. Fix: Correct or remove the entry. `prod-*` does not match `prod`.
+     */
+    | 'NAMESPACE_UNMATCHED'
     /** No controller seems to be running for the pool. Fix: Check the controller's pods and their logs. */
     | 'NOBODY_LEADS'
     /**
