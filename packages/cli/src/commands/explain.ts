@@ -6,6 +6,7 @@ import { readPolicy } from '../files/read-policy.js';
 import { sentenceKeyOf, sentenceOf, shortSentence } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
+import { podProblemLines, withPodProblems } from '../output/pod-problems.js';
 import { checkLines, dataOf, isAboutProgram, needLines, reasonOf, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
 import { joinedWarnings } from '../output/pool-warnings.js';
 import { type Answer, formatOf, print } from '../output/print.js';
@@ -27,7 +28,7 @@ export async function execute(call: Call): Promise<void> {
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
   const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject, policy }), call.names?.[0]);
-  const pools = reportPools(call, loaded, policy, nowOf(call));
+  const pools = reportPools(call, loaded, policy, nowOf(call)).map(withPodProblems);
   const answer = answerOf(subject, meansNode(call), pools);
   if (answer === undefined) {
     if (!call.flags.filename) refuseStranded(call, loaded, subject);
@@ -142,6 +143,7 @@ function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transit
     `node/${report.missingNode ?? report.node} of pool ${pool.pool}: ${phase}`,
     `  ${reasonLine(report)}`,
     ...(until === undefined ? [] : [`  until: ${until}`]),
+    ...podProblemLines(pool, report).map((line) => `  ${line}`),
     ...needLines(pool, [report]).map((line) => `  its pool ${line}`),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...stagingOfNode(report).map((line) => `  ${line}`),

@@ -23,8 +23,8 @@ export type { PodQuery, PodSource } from './pod-lists.js';
 /** What pods are needed for. */
 export interface PodQuestion {
   /**
-   * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`: their `notes` and `evacuations` too.
-   * `drains`: the result of `checkDrain`, which needs all pods to know where there is room.
+   * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`: their `notes`, `evacuations` and
+   * `podProblems` too. `drains`: the result of `checkDrain`, which needs all pods to know where there is room.
    */
   readonly about: 'reasons' | 'reports' | 'drains';
   /** The name of a pool, or else of a node. Default: every pool. */

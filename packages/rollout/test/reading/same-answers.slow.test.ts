@@ -17,7 +17,7 @@ function reportOf({ objects, policy }: World, pods: readonly Pod[]) {
   );
 }
 
-const reasonOf = ({ notes: _notes, evacuations: _evacuations, ...rest }: NodeReport) => rest;
+const reasonOf = ({ notes: _notes, evacuations: _evacuations, podProblems: _podProblems, ...rest }: NodeReport) => rest;
 function reasonsOf(world: World, pods: readonly Pod[]) {
   const report = reportOf(world, pods);
   return { ...report, nodes: report.nodes.map(reasonOf) };

@@ -103,6 +103,9 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
   const lost = conducted.nodes.filter(({ node, waitsFor }) => waitsFor === 'NODE_LOST' && !shown.has(node));
   const recorded = conducted.warnings.filter(({ code }) => recordedWarnings.includes(code));
   const poolStatus = weightOf(report.poolStatus) > weightOf(conducted.poolStatus) ? report.poolStatus : conducted.poolStatus;
+  // Whether there is still a rollout to stop depends on the status that is shown.
+  const latest = poolStatus === conducted.poolStatus ? conducted.warnings.filter(({ code }) => code === 'NOTHING_STARTS') : [];
+  const warnings = report.warnings.map((warning) => latest.find(({ detail }) => detail === warning.detail) ?? warning);
   // Either record may have the verdict.
   const waysBack = [report, conducted].flatMap((each) => each.poolStatus.wayBack ?? []);
   const wayBack = waysBack.find(({ cordon, pods }) => cordon.length + pods.length > 0) ?? waysBack[0];
@@ -113,7 +116,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
     failed: Math.max(report.failed, conducted.failed),
     isComplete: poolStatus.state === 'done',
     ...(conducted.checks && { checks: conducted.checks }),
-    warnings: [...report.warnings, ...recorded.filter(({ detail }) => !report.warnings.some((each) => each.detail === detail))],
+    warnings: [...warnings, ...recorded.filter(({ detail }) => !report.warnings.some((each) => each.detail === detail))],
     nodes: [...nodes, ...lost],
   };
 }

@@ -1,11 +1,13 @@
 // What users are told while the proof is not complete. gates/table.ts says where each of these holds.
-import { advice, blocked, type Blocker } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { checkBlocker, firstUnpassed } from '../calls/checks.js';
+import { failureTime, isFailing } from '../observe/failed-workloads.js';
 import { illnessBlocker } from '../observe/illness.js';
-import { belongsToNode } from '../observe/witnesses.js';
+import { startupAllowance } from '../observe/pods.js';
+import { belongsToNode, type Finding } from '../observe/witnesses.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import { unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -51,7 +53,24 @@ export function trialsSpent({ progress: { failedTrials = 0, canaries } }: ProofF
 
 export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
   const trial = runningTrial(seen.progress);
-  return trial && (trialBlocker(trial, objections(seen.progress, seen)) as Blocker as BlockerOfPolicy);
+  if (trial === undefined) return undefined;
+  const found = objections(seen.progress, seen);
+  const blocker: Blocker = blockerOf({ ...trialBlocker(trial, found), help: outlookOf(seen, found) });
+  return blocker as BlockerOfPolicy;
+}
+
+/** What follows from a failure during a trial. Undefined while pods are only slow to start. */
+function outlookOf({ context, failedWorkloads, isHarmed }: ProofFacts, found: readonly Finding[]): string | undefined {
+  const { time, rules } = context;
+  const troubles = found.filter(isFailing);
+  if (troubles.length === 0) return undefined;
+  if (isHarmed) return 'the rollout stays stopped while this lasts';
+  // A pod's own time begins again with each restart, but that of its workload adds up.
+  const failing = failedWorkloads.filter(({ failingSince }) => failingSince !== undefined);
+  const ofWorkloads = failing.map((each) => time + startupAllowance - failureTime(each, time));
+  const end = Math.min(...troubles.map(({ until = Infinity }) => until), ...ofWorkloads);
+  const when = end > time && end < Infinity ? ` at ${timeText(timestamp(end), rules.policy.timeZone)}` : '';
+  return `if this lasts, the rollout stops${when}`;
 }
 
 /** After harm, one node goes alone. */

@@ -14,6 +14,7 @@ import { isServing, nothingStarts, symptomOf } from '../observe/pods.js';
 import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
+import type { PoolStatus } from './status.js';
 import { type NodeVersions, versionsOf } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
@@ -37,6 +38,8 @@ export interface NodeReport {
   readonly isTimedOut?: boolean;
   /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
   readonly evacuations: readonly string[];
+  /** The node's pods that crash or cannot start, one phrase each, whether or not they stop the rollout. Absent if there are none. */
+  readonly podProblems?: readonly string[];
   readonly findings: readonly Finding[];
   /** What the node's agent reports as wrong. Absent if there is nothing. */
   readonly agentProblems?: readonly AgentProblem[];
@@ -56,6 +59,7 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const blocker = evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = agentProblemsOf(node);
+  const podProblems = pods.flatMap(errorOfPod).sort();
   const staging = stagingOf(node);
   const versions = versionsOf(node);
   const taintOwner = taintedBy(node);
@@ -70,12 +74,19 @@ export function nodeReport(node: Node, facts: ReportFacts, evidence: Evidence | 
     detail: sentenceOf(blocker),
     blocker,
     evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
+    ...(podProblems.length > 0 && { podProblems }),
     findings: lint(node, leader),
     ...(agentProblems.length > 0 && { agentProblems }),
     ...(taintOwner !== undefined && { taintedBy: taintOwner }),
     ...((staging.report ?? staging.request) && { staging }),
     notes,
   };
+}
+
+function errorOfPod(pod: Pod): readonly string[] {
+  // An error does not depend on the time.
+  const symptom = symptomOf(pod, 0, undefined);
+  return symptom?.hasError === true ? [`pod ${podName(pod)} ${symptom.text}`] : [];
 }
 
 /** The line of a node that does not exist. */
@@ -121,8 +132,8 @@ export interface PoolWarning {
      */
     | 'NODE_CLOSED'
     /**
-     * None of the pods that were scheduled on a node since its update has started. Fix: Check the Events of the pods, and stop the rollout
-     * if the update is the cause.
+     * None of the pods that were scheduled on a node since its update has started. Fix: Check the Events of the pods. If the update is the
+     * cause and the rollout is still running, stop it.
      */
     | 'NOTHING_STARTS'
     /**
@@ -156,15 +167,20 @@ export interface PoolWarning {
   readonly nodes?: readonly string[];
 }
 
+/** Whether a rollout is left that a person could stop. An ill node stops it some minutes before the pool calls a person. */
+export const isUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
+  state !== 'done' && state !== 'stopped' && blocker?.code !== 'PAUSED' && !nodes.some(({ isIll }) => isIll);
+
 /** For an updated node. It also shows outside a rollout, and where no program of ours is running. */
 export function startWarnings(
   { name, node }: Pick<RolloutNode, 'name' | 'node'>,
   pods: readonly Pod[],
   now: string,
+  canBeStopped: boolean,
 ): readonly PoolWarning[] {
   const isLasting = (pod: Pod): boolean => (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
   const detail = `none of the pods that were scheduled to node ${name} has started since its update`;
-  const help = 'check their events, and stop the rollout if the update is the cause';
+  const help = canBeStopped ? 'check their events, and stop the rollout if the update is the cause' : 'check their events';
   return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting) ? [{ code: 'NOTHING_STARTS', detail, help }] : [];
 }
 
@@ -190,10 +206,11 @@ export const closedWarnings = (nodes: readonly { readonly node: Node }[]): reado
     help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
   }));
 
-export const lastingSilence = ({ nodes, podsOn, now }: RolloutContext): readonly PoolWarning[] =>
-  nodes.flatMap((each) =>
-    each.isUpdated && each.phase === 'Idle' && successTime(each.marks) ? startWarnings(each, podsOn(each.name), now) : [],
-  );
+export function lastingSilence({ nodes, podsOn, now }: RolloutContext, status: PoolStatus): readonly PoolWarning[] {
+  const updated = nodes.filter((each) => each.isUpdated && each.phase === 'Idle' && successTime(each.marks));
+  const canBeStopped = isUnderWay(status);
+  return updated.flatMap((each) => startWarnings(each, podsOn(each.name), now, canBeStopped));
+}
 
 /** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
 export function budgetWith(keptSlots: Starts['keptSlots'], { nodes, driver: { limit, missingCount = 0 } }: RolloutContext): Budget {

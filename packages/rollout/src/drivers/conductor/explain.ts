@@ -12,6 +12,7 @@ import { type Evidence, evidenceOf } from '../../core/status/evidence.js';
 import {
   absentNodeReport,
   closedWarnings,
+  isUnderWay,
   type NodeReport,
   nodeReport,
   startWarnings,
@@ -98,19 +99,22 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   ];
   const counted = (found: readonly string[]): number => new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
   const failed = nodes.filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE').map(({ node }) => node);
+  const poolStatus = judgeConducted(rollout, found.nodes, blocker).status();
+  // Without a conductor, Gardener goes on whatever becomes of the pods.
+  const canBeStopped = record === undefined ? isRolling : isUnderWay(poolStatus);
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,
     failed: counted([...failed, ...judged.filter(({ state }) => state === 'failed').map(({ name }) => name)]),
     away: counted([...members.filter(({ away, node }) => (away ?? closedBy(node)) !== undefined), ...judged].map(({ name }) => name)),
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
-    poolStatus: judgeConducted(rollout, found.nodes, blocker).status(),
+    poolStatus,
     ...versionsIn(members, record),
     ...(progress?.checks && { checks: progress.checks }),
     limit,
     unknown: ['strategy', ...(limit === undefined ? ['limit' as const] : []), 'targetVersion', 'timeouts'],
     warnings: [
-      ...members.flatMap((member) => (member.updatedAt === undefined ? [] : startWarnings(member, member.pods, now))),
+      ...members.flatMap((member) => (member.updatedAt === undefined ? [] : startWarnings(member, member.pods, now, canBeStopped))),
       ...(plan?.warnings ?? []),
       ...closedWarnings(members),
       ...setAsideWarnings(setAside, names),

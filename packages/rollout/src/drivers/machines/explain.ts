@@ -84,7 +84,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
     selection: isManaged ? managerStop(view) : stop && selectionOf(stop.code),
     warnings: [
-      ...warningsOf(context),
+      ...warningsOf(context, poolStatus),
       ...((isManaged ? undefined : context.starts().warnings) ?? []),
       ...setAsideWarnings(context.setAside, shown),
     ],

@@ -3,13 +3,14 @@ import { nameOf } from '../../objects/helpers.js';
 import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
 import { closedWarnings, lastingSilence, type PoolWarning } from '../../core/status/report.js';
+import type { PoolStatus } from '../../core/status/status.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';
 import { statedLimitsOf } from './fenceposts.js';
 import type { PoolView } from './view.js';
 
-export const warningsOf = (context: StepContext): readonly PoolWarning[] => [
-  ...lastingSilence(context),
+export const warningsOf = (context: StepContext, status: PoolStatus): readonly PoolWarning[] => [
+  ...lastingSilence(context, status),
   ...closedWarnings(context.nodes),
   ...settingWarnings(context),
   ...(context.view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),

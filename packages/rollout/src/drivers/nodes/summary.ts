@@ -87,7 +87,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     return {
       nodes: reports.sort((a, b) => (a.node < b.node ? -1 : 1)),
       warnings: [
-        ...lastingSilence(rollout),
+        ...lastingSilence(rollout, judged.status()),
         ...(starts.warnings ?? []),
         // The caller is running, so its own taints are not left over.
         ...closedWarnings(nodes.filter(({ node }) => !isClosedBy(node, policy.owner))),
