@@ -124,13 +124,20 @@ export function requeueDelay({ nodes, pods = [], evictions }: ClusterFacts, isBu
  */
 export function compatible({ cluster }: Pool, decisions: readonly Decision[]): readonly Decision[] {
   const leftAlone = new Set(cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`));
-  const keyOf = ({ resource, object }: Write): string => `${resource.plural}/${object.namespace ?? ''}/${object.name}`;
-  const written = new Set<string>();
-  const refusing = new Set(Object.keys(cluster.unwritable ?? {}).map((name) => `${resources.nodes.plural}//${name}`));
+  const refusing = new Set(Object.keys(cluster.unwritable ?? {}));
+  const isRefused = ({ resource, object }: Write): boolean =>
+    resource.plural === resources.nodes.plural && !object.namespace && refusing.has(object.name);
+  // By resource and namespace, because a joined key would have to be built and hashed for each of thousands of writes.
+  const written = memoized((_plural: string) => memoized((_namespace: string) => new Set<string>()));
+  const namesBeside = ({ resource, object }: Write): Set<string> => written(resource.plural)(object.namespace ?? '');
+  const isWritten = (write: Write): boolean => namesBeside(write).has(write.object.name);
   return decisions.filter(({ kind, subject, writes }) => {
-    const keys = writes.filter(({ verb }) => !verb.startsWith('check-')).map(keyOf);
-    if (leftAlone.has(subject) || keys.some((key) => written.has(key) || (kind !== 'record' && refusing.has(key)))) return false;
-    for (const key of keys) written.add(key);
+    // Even a lookup in an empty set hashes the subject.
+    if (leftAlone.size > 0 && leftAlone.has(subject)) return false;
+    const changes = writes.filter(({ verb }) => !verb.startsWith('check-'));
+    if (changes.some(isWritten)) return false;
+    if (kind !== 'record' && changes.some(isRefused)) return false;
+    for (const write of changes) namesBeside(write).add(write.object.name);
     return true;
   });
 }

@@ -46,8 +46,11 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
 const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
   (blocker === undefined || blocker.code === 'BUDGET_USED_UP') && allowedBy(budgets[0]!) !== undefined;
 
+const noPods: readonly Pod[] = [];
+
 /** The pods of each node, by namespace and name, so that the order of a list changes no plan. */
 export function indexPods(pods: readonly Pod[]): (node: string) => readonly Pod[] {
   const byNode = lazy(() => groupBy(pods, ({ spec }) => spec?.nodeName));
-  return memoized((node) => inOrder(byNode().get(node) ?? []));
+  const sorted = memoized((node: string) => inOrder(byNode().get(node) ?? []));
+  return (node) => (byNode().has(node) ? sorted(node) : noPods);
 }

@@ -99,11 +99,16 @@ export const plainList = <T>(kind: keyof Kinds, objects: readonly Input<T>[] | u
 type Named = { readonly metadata?: ObjectMeta };
 
 const compare = (a = '', b = ''): number => (a === b ? 0 : a < b ? -1 : 1);
-const byNamespaceAndName = ({ metadata: a }: Named, { metadata: b }: Named): number =>
+const byNamespaceAndName = (a: ObjectMeta | undefined, b: ObjectMeta | undefined): number =>
   compare(a?.namespace, b?.namespace) || compare(a?.name, b?.name);
 
 /** Sorted as the API server lists them. A cache has another order, and that must not change a plan. */
-export const inOrder = <T extends Named>(objects: readonly T[]): readonly T[] =>
-  objects.every((each, index) => index === 0 || byNamespaceAndName(objects[index - 1]!, each) <= 0)
-    ? objects
-    : objects.toSorted(byNamespaceAndName);
+export function inOrder<T extends Named>(objects: readonly T[]): readonly T[] {
+  const isSorted = objects.every((each, index) => index === 0 || byNamespaceAndName(objects[index - 1]!.metadata, each.metadata) <= 0);
+  if (isSorted) return objects;
+  // The keys are copied, because thousands of objects lie too far apart for the processor's cache.
+  return objects
+    .map((object) => ({ object, namespace: object.metadata?.namespace ?? '', name: object.metadata?.name ?? '' }))
+    .sort(byNamespaceAndName)
+    .map(({ object }) => object);
+}

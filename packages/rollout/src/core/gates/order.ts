@@ -2,7 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
-import { type CandidateView, settingOf } from '../../policy/policy.js';
+import { type CandidateView, type PoolPolicy, settingOf } from '../../policy/policy.js';
 import { automatic, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { isCanaryNext } from '../proof/canaries.js';
@@ -12,18 +12,23 @@ import type { StartContext } from '../types.js';
 import { isAnnounced } from '../calls/hooks.js';
 import { markedPod } from './pod-marks.js';
 
-type Comparator = (a: CandidateView, b: CandidateView) => number;
+interface Candidate {
+  readonly view: CandidateView;
+  readonly createdAt: string;
+}
 
-const age = ({ node }: CandidateView): string => node.metadata?.creationTimestamp ?? '';
-const isSelected = ({ node }: CandidateView): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
+const isSelected = (node: Node): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
 const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 
 const waitingSince = ({ metadata }: Node): number | undefined => Date.parse(metadata?.annotations?.[marks.waitingSince] ?? '') || undefined;
 /** Hosts that ask within this time have asked together, and go in the policy's order. */
 const together = 2 * minute;
 
-const oldest: Comparator = (a, b) => compare(age(a), age(b));
-const fewestPods: Comparator = (a, b) => a.pods - b.pods;
+function comparatorOf(order: PoolPolicy['order']): (a: Candidate, b: Candidate) => number {
+  if (typeof order === 'function') return (a, b) => order(a.view, b.view);
+  if (order === 'fewest-pods') return (a, b) => a.view.pods - b.view.pods;
+  return (a, b) => compare(a.createdAt, b.createdAt);
+}
 
 /** Candidates in the order in which they get slots. The longest waiter goes first. The name decides last, so the order is total. */
 export function orderCandidates(candidates: readonly Node[], context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>): readonly Node[] {
@@ -31,17 +36,20 @@ export function orderCandidates(candidates: readonly Node[], context: Pick<Start
   const inFlight = new Map<string, number>();
   for (const { node, state } of context.nodes)
     if (state === 'updating' || state === 'failed') inFlight.set(zoneOf(node), (inFlight.get(zoneOf(node)) ?? 0) + 1);
-  const comparator = order === 'fewest-pods' ? fewestPods : typeof order === 'function' ? order : oldest;
   const earliest = candidates.reduce((least, node) => Math.min(least, waitingSince(node) ?? Infinity), Infinity);
-  const turns = new Map(candidates.map((node) => [node, Math.floor(((waitingSince(node) ?? earliest) - earliest) / together) || 0]));
-  const byWait: Comparator = (a, b) => turns.get(a.node)! - turns.get(b.node)!;
-  const sorted = candidates
-    .map((node) => ({ node, zone: zoneOf(node), zoneInFlight: inFlight.get(zoneOf(node)) ?? 0, pods: context.podsOn(nameOf(node)).length }))
+  // A node is compared many times, so its keys are read beforehand.
+  const keyed = candidates.map((node) => {
+    const name = nameOf(node);
+    const zone = zoneOf(node);
+    const view = { node, zone, zoneInFlight: inFlight.get(zone) ?? 0, pods: context.podsOn(name).length };
+    const turn = Math.floor(((waitingSince(node) ?? earliest) - earliest) / together) || 0;
+    return { view, name, turn, isSelected: isSelected(node), createdAt: node.metadata?.creationTimestamp ?? '' };
+  });
+  const byPolicy = comparatorOf(order);
+  const sorted = keyed
     // Nodes that a person selected go first.
-    .sort(
-      (a, b) =>
-        Number(isSelected(b)) - Number(isSelected(a)) || byWait(a, b) || comparator(a, b) || compare(nameOf(a.node), nameOf(b.node)),
-    );
+    .sort((a, b) => Number(b.isSelected) - Number(a.isSelected) || a.turn - b.turn || byPolicy(a, b) || compare(a.name, b.name))
+    .map(({ view }) => view);
   return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
 }
 
@@ -126,6 +134,8 @@ export function inTurn(
     if (picksCanary && node.spec?.unschedulable === true && !tracks.has(nameOf(node))) return 6;
     return markedPod(context, node) === undefined ? (tracks.has(nameOf(node)) ? 2 : loaded?.has(node) ? 3 : 4) : 5;
   };
-  const ranks = new Map(ordered.map((node) => [node, rankOf(node)]));
-  return ordered.toSorted((a, b) => ranks.get(a)! - ranks.get(b)! || Number(first.has(b)) - Number(first.has(a)));
+  return ordered
+    .map((node) => ({ node, rank: rankOf(node), isFirst: first.has(node) }))
+    .sort((a, b) => a.rank - b.rank || Number(b.isFirst) - Number(a.isFirst))
+    .map(({ node }) => node);
 }

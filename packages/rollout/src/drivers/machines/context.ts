@@ -18,6 +18,8 @@ export interface MachineNode extends RolloutNode {
 export interface StepContext extends UpdateContext<MachineNode> {
   readonly view: PoolView;
   readonly preservation: Preservation;
+  /** What `nodeOf` returns for each of `view.members`, so that a pass over all of them needs no lookup. */
+  readonly memberNodes: readonly (MachineNode | undefined)[];
   /** Undefined if the member has no node. */
   readonly nodeOf: (member: Member) => MachineNode | undefined;
 }

@@ -39,13 +39,14 @@ function createContext(snapshot: SnapshotInput, stated: PoolPolicy, now: string)
   refuseStayingPods(stated);
   const view = viewPool(snapshot);
   const policy = resolvePolicy(stated);
-  const nodes = view.members.map((member) => machineNodeOf(view, member)).filter((each) => each !== undefined);
+  const memberNodes = view.members.map((member) => machineNodeOf(view, member));
+  const nodes = memberNodes.filter((each) => each !== undefined);
   const { replicas: size, isAuto, isPaused, record, slots, snapshot: cluster, podsOf: podsOn } = view;
   const pool = { nodes, size, isAuto, isPaused, record, slots, cluster, podsOn, setAside: setAsideOf(view) };
   const facts = { view, policy, now, preservation: preservationOf(view, now) };
   const byMember = lazy(() => new Map(nodes.map((each) => [each.member, each])));
   const rollout = createRollout(pool, driverOf(pool, facts), policy, now);
-  return Object.assign(rollout, facts, { nodeOf: (member: Member) => byMember().get(member) });
+  return Object.assign(rollout, facts, { memberNodes, nodeOf: (member: Member) => byMember().get(member) });
 }
 
 function driverOf(

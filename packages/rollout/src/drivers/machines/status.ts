@@ -28,8 +28,9 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
     isManaged
       ? managerReason(member, context)
       : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ?? memberReason(member, context, stop));
-  const members = view.members.map((member): Line => {
-    const [each, reason] = [context.nodeOf(member), () => reasonOf(member)];
+  const members = view.members.map((member, index): Line => {
+    const each = context.memberNodes[index];
+    const reason = (): Blocker => reasonOf(member);
     if (each !== undefined) return lineOf(each, reason);
     return {
       name: nodeNameOf(member) || nameOf(member.machine),
