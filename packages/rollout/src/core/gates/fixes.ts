@@ -34,8 +34,9 @@ export function otherHostAt({ context, progress, verdicts }: Observation): numbe
   if (namesVersion || verdicts.length === 0) return Infinity;
   const isExposed = exposedIn(progress);
   if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
-  // The host that was updated last may have gone too, and the next one waits for a week again.
-  return Math.max(timeOf(progress.lastEndedAt) ?? 0, ...verdicts.map(({ seenAt }) => Date.parse(seenAt))) + week;
+  // That host may go too, and the next one waits for a week again. Which of the two times is known depends on the kind of pool.
+  const lastUpdate = Math.max(timeOf(progress.lastEndedAt) ?? 0, ...verdicts.map(({ accused }) => accused?.until ?? 0));
+  return Math.max(lastUpdate, ...verdicts.map(({ seenAt }) => Date.parse(seenAt))) + week;
 }
 
 /** Whether all that stops a standing pool would lapse if it had a later version. */

@@ -190,15 +190,19 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
     if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
     if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') return true;
-    if (known.has(podEntry(pod)) || track?.baseline?.unready.includes(lastingNameOf(pod))) return true;
-    if (isTroubleLasting(pod, kind) || known.has(`${podName(pod)} ${kind}`)) return true;
-    return factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
+    return failedBefore(pod, kind, track) || factsOf(peersOf(pod)).troubles.includes(kind) || hasWrongTag(pod);
   }
 
   /** Trouble of a whole workload is over once more of its pods are well on old nodes. Between two restarts, any pod is well. */
-  function isTroubleLasting(pod: Pod, kind: Kind): boolean {
-    const wellThen = wellDuring().get(workloadEntry(pod, kind));
-    return wellThen !== undefined && (kind === 'restarts' || factsOf(peersOf(pod)).well.length <= wellThen);
+  function failedBefore(pod: Pod, kind: Kind, track?: Track): boolean {
+    const wellThen = (trouble: Kind): number | undefined => wellDuring().get(workloadEntry(pod, trouble));
+    const isOver = (trouble: Kind): boolean => factsOf(peersOf(pod)).well.length > (wellThen(trouble) ?? Infinity);
+    if (wellThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
+    // A pod that was down with all the others had no trouble of its own.
+    if (isOver('unready')) return false;
+    return (
+      known.has(podEntry(pod)) || known.has(`${podName(pod)} ${kind}`) || track?.baseline?.unready.includes(lastingNameOf(pod)) === true
+    );
   }
 
   const isMissed = (pod: Pod): boolean => factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);

@@ -59,7 +59,9 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const isProving = stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
   for (const each of isProving && pool.spec.paused !== true ? canaries : []) used.set(each, 'canary');
-  for (const each of tracked) if (each.state !== 'back') used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
+  // A node that waits for the next version only keeps its baseline.
+  const unsettled = tracked.filter(({ state }) => state !== 'back' && state !== 'waiting');
+  for (const each of unsettled) used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
   // A verdict keeps its pool stopped wherever the node is, so the pool need not keep the node.
   const suspects = verdicts.flatMap((each) => each.nodes);
   for (const each of Object.keys(ill)) used.set(each, suspects.includes(each) && !isOutOfService(used.get(each)) ? 'suspect' : 'ill');

@@ -7,7 +7,7 @@ import { InPlace } from '../../stories/plain-pools.js';
 import { matrix, matrixWith } from '../../support/matrix.js';
 import { exited, first, fourth, type Rollout, second, third, unready } from './rollouts.js';
 import { kernel, WithoutTarget } from './without-target.js';
-import { afterFirst, app, automatic, becomes, crashing, draining, every, finishes, land } from './workloads.js';
+import { afterFirst, app, automatic, becomes, crashing, daemon, database, draining, every, finishes, land } from './workloads.js';
 
 const day = 1440;
 const week = 7 * day;
@@ -83,6 +83,15 @@ describe.each(matrix(every))('%s', (kind, it) => {
     const over = withOldPods(onOldNodes());
     expect([finishes(over), over.started, blamed(over)]).toEqual([false, [first], 'apps/web']);
     expect(finishes(withOldPods(during))).toBe(true);
+  });
+
+  it.each<[string, (node: string, status?: object) => Pod]>([
+    ['StatefulSet', (node, status) => database('1', node, status)],
+    ['DaemonSet', daemon],
+  ])('nor does it excuse the pod of a %s, whose name comes back', (_, podOn) => {
+    const pool = afterFirst(kind, [podOn(first, crashing), podOn(fourth, crashing)]);
+    land(pool, podOn(first, crashing), podOn(fourth));
+    expect([finishes(pool), pool.started]).toEqual([false, [first]]);
   });
 });
 

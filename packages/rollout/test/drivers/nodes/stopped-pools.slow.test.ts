@@ -73,6 +73,13 @@ describe('while an application stops one pool', () => {
     ]);
   });
 
+  it('its fix does not wait for a healthy node that the other pool has updated, and wants again', () => {
+    const cluster = resting().apply({ policy: { canary: 1, soak: '1m' } }, 'boot');
+    cluster.need('boot/b', 'boot/c', 'boot/d').settle().run('b').settle().apply({ paused: true }, 'boot');
+    cluster.updateWith('os', 'a', 'web').crash('web').apply({ paused: false, target: '2' }, 'boot').need('boot/b').settle();
+    expect([cluster.away(), cluster.need('os/a').settle().inPhase('Ready')]).toEqual(['', 'a']);
+  });
+
   it('an update that is no fix reaches no further node', () => {
     const cluster = stopped().need('boot/a', 'boot/b');
     cluster.roll();
