@@ -1,4 +1,4 @@
-// A real control plane with one pool and one application, which crashes on the version `bad`. The stage plays the kubelets.
+// A real control plane with one pool. The stage plays the kubelets, and lets pods crash on the version `bad`.
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -7,14 +7,14 @@ import { promisify } from 'node:util';
 import { programOf, type Undo } from '@gardener-inplace-tests/cluster';
 import { startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
 import { type Node, type Pod, resources } from '@gardener-inplace/api';
-import { nameOf } from '@gardener-inplace/api/helpers';
+import { isReady, nameOf } from '@gardener-inplace/api/helpers';
 import { createKubeClient, isKubeError } from '@gardener-inplace/kube-runtime';
 
 export const labels = { pool: 'metal' };
-const namespace = 'apps';
+export const namespace = 'apps';
 
-const merge = (body: object) => ({ type: 'merge', body }) as const;
-const running = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
+export const merge = (body: object) => ({ type: 'merge', body }) as const;
+const running = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], containerStatuses: null };
 const crashLoop = { restartCount: 5, state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: { exitCode: 1 } } };
 const crashing = {
   phase: 'Running',
@@ -26,8 +26,14 @@ function unlessGone(error: unknown): void {
   if (!isKubeError(error) || error.code !== 404) throw error;
 }
 
-export async function raiseStage(undo: Undo) {
-  const controlPlane = await startControlPlane({ controllers: ['replicaset-controller'], scheduler: { podMaxBackoffSeconds: 1 } });
+export type Stage = Awaited<ReturnType<typeof raiseStage>>;
+
+/** @param isAffected whether a pod crashes on the version `bad` */
+export async function raiseStage(undo: Undo, isAffected: (pod: Pod) => boolean) {
+  const controlPlane = await startControlPlane({
+    controllers: ['replicaset-controller', 'statefulset-controller'],
+    scheduler: { podMaxBackoffSeconds: 1 },
+  });
   await undo.add(() => controlPlane.stop());
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-way-back-'));
   await undo.add(() => rm(folder, { recursive: true }));
@@ -38,10 +44,6 @@ export async function raiseStage(undo: Undo) {
   const client = await createKubeClient({ kubeconfig, userAgent: 'end-to-end/1' });
   await undo.add(() => client.close());
   await client.create(resources.namespaces, { metadata: { name: namespace } });
-  const app = { app: 'shop' };
-  const template = { metadata: { labels: app }, spec: { containers: [{ name: 'app', image: 'app' }] } };
-  const shop = { namespace, name: 'shop' };
-  await client.create(resources.replicaSets, { metadata: shop, spec: { replicas: 0, selector: { matchLabels: app }, template } });
 
   /** By node, what its last update has installed. */
   const versions = new Map<string, string>();
@@ -53,14 +55,16 @@ export async function raiseStage(undo: Undo) {
     await client.patch(resources.nodes, { name }, merge({ spec: { taints: [] } }));
   }
 
-  /** Starts and ends pods, and returns them as they were before. */
+  /** Starts, restarts and ends pods, and returns them as they were before. */
   async function playKubelets(): Promise<readonly Pod[]> {
     const { items } = await client.list<Pod>(resources.pods, { namespace });
     for (const pod of items.filter(({ spec }) => spec?.nodeName)) {
       const reference = { namespace, name: nameOf(pod) };
-      const status = versions.get(pod.spec!.nodeName!) === 'bad' ? crashing : running;
+      const crashes = versions.get(pod.spec!.nodeName!) === 'bad' && isAffected(pod);
+      const status = crashes ? crashing : running;
+      const recovers = !crashes && !isReady(pod);
       if (pod.metadata?.deletionTimestamp) await client.delete(resources.pods, reference, { gracePeriodSeconds: 0 }).catch(unlessGone);
-      else if (pod.status?.phase === 'Pending')
+      else if (pod.status?.phase === 'Pending' || recovers)
         await client.patch(resources.pods, reference, merge({ status }), { subresource: 'status' }).catch(unlessGone);
     }
     return items;
@@ -74,7 +78,6 @@ export async function raiseStage(undo: Undo) {
     addNode,
     playKubelets,
     nodes: async () => (await client.list<Node>(resources.nodes, {})).items,
-    scale: (replicas: number) => client.patch(resources.replicaSets, shop, merge({ spec: { replicas } })),
     inplace: (...words: readonly string[]) => run(process.execPath, [programOf('cli'), ...words, '--kubeconfig', kubeconfig]),
     /** Throws if a line fails. */
     paste: (lines: string) => run('sh', ['-ec', lines]),
