@@ -98,7 +98,7 @@ function namespaceWarnings({ workloadNamespaces = [] }: PoolPolicy, podNamespace
   return unmatched.map((entry) => ({
     code: 'NAMESPACE_UNMATCHED',
     detail: `workloadNamespaces has "${entry}", which matches no pod`,
-    help: 'correct or remove it, since only workloads in the listed namespaces can stop the rollout',
+    help: 'correct it, since only workloads in the listed namespaces can stop the rollout',
   }));
 }
 

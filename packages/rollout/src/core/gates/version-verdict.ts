@@ -57,7 +57,9 @@ const comingLapse = (workload: FailedWorkload): readonly string[] =>
 
 function comingHost(seen: Observation): readonly string[] {
   const time = otherHostAt(seen);
-  return time === Infinity ? [] : [`no host with the version is left, so one other host may be updated from ${shownTime(time)}`];
+  return time === Infinity
+    ? []
+    : [`every host with the version is gone or set aside, so one other host may be updated from ${shownTime(time)}`];
 }
 
 /** Names all of the nodes or none, because acting on a part of them is not enough. */

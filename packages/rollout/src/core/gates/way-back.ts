@@ -9,7 +9,7 @@ import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
 import { isFailing } from '../observe/failed-workloads.js';
-import { crashedWithin, isActive, isTroubled, longestBackoff } from '../observe/pods.js';
+import { crashedWithin, isActive, isTroubled, longestBackoff, symptomOf } from '../observe/pods.js';
 import { belongsToNode } from '../observe/witnesses.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
@@ -52,9 +52,9 @@ function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly 
   const { podsOn, time } = seen.context;
   const hasToGo = (pod: Pod): boolean => isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, time);
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
-  const failsNow = seen.findings.some((each) => isPodOf(workload, each.pod) && isFailing(each));
-  const fails = failsNow || pods.some((pod) => crashedWithin(pod, longestBackoff, time));
-  if (!fails || pods.length === 0) return undefined;
+  // A pod that is only slow may still be loading.
+  const fails = (pod: Pod): boolean => crashedWithin(pod, longestBackoff, time) || isFailing(symptomOf(pod, time, undefined)!);
+  if (!pods.some(fails)) return undefined;
   return { workload, pods, obstacle: pods.map(obstaclesIn(seen, suspects)).find(Boolean) };
 }
 

@@ -71,6 +71,12 @@ describe.each(matrix(every))('%s', (kind, it) => {
     expect(finishes(pool)).toBe(true);
   });
 
+  it('it stays when the node is set aside', () => {
+    const pool = failing(halfway(kind), app('web', first, crashing));
+    pool.setAside(first, { as: 'repair' });
+    expect(podsIn(pool.run(2))).toEqual([`web-${first}`]);
+  });
+
   it('it stays between two crashes', () => {
     const pool = failing(halfway(kind), app('web', first, crashing));
     becomes(pool, app('web', first, { containerStatuses: [exited(1, pool.time())] }));
