@@ -1,13 +1,14 @@
 // What follows while a workload stands against the version: only a fix starts a node, and after ten minutes a person is called.
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
-import { own } from '../../objects/helpers.js';
+import { isReady, own } from '../../objects/helpers.js';
 import { minute, shownTime, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import type { RolloutNode } from '../node.js';
 import { hasRecoveredThere, isFailing } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
+import { isActive } from '../observe/pods.js';
 import { shortestRun } from '../observe/verdict-ends.js';
 import type { Observation } from '../observation.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
@@ -86,7 +87,9 @@ function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonl
   const fix = `repair the application if ${name} is at fault, or else give the pool a fixed version${downgrade}`;
   const repair = hasNewTarget === true ? wait : fix;
   if (failing.length > 0) return [repair, ...wayBackAdvice(seen, workload)];
-  if (updated.length === 0) return [repair];
+  // During an outage, a pod may fail on an updated node without being held against it.
+  const isDown = (pod: Pod): boolean => isActive(pod) && !isReady(pod) && isPodOf(workload, pod);
+  if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown))) return [repair];
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
   const doubted = updated.filter((each) => hasRecoveredThere(seen.harms ?? [], workload, each));

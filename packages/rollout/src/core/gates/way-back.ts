@@ -50,7 +50,7 @@ function obstaclesIn(seen: Observation, suspects: readonly RolloutNode[]): (pod:
 /** A pod that works stays: it may hold a quorum, or have its volume on that node. */
 function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
   const { podsOn, time } = seen.context;
-  const hasToGo = (pod: Pod): boolean => isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, time);
+  const hasToGo = (pod: Pod): boolean => isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, workload.trouble, time);
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
   // A pod that is only slow may still be loading.
   const fails = (pod: Pod): boolean => crashedWithin(pod, longestBackoff, time) || isFailing(symptomOf(pod, time, undefined)!);

@@ -4,6 +4,7 @@ import { podName } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { shortHash } from './exposed.js';
+import { isTroubled } from './pods.js';
 import { belongsToNode, witnessKey } from './witnesses.js';
 
 /** This keeps the record small. One pod that recovers is enough. */
@@ -12,10 +13,13 @@ const maximumFailedPods = 10;
 const keyOf = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
 const createdAt = ({ metadata }: Pod): number => Math.max(0, timeOf(metadata?.creationTimestamp) ?? 0);
 
+export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean => failedPods.includes(keyOf(pod));
+
 /** Whether the pod was there when the workload last failed, and has not failed itself. A pod that belongs to its node is never replaced. */
-export function isBystander({ bystandersUntil, failedPods = [], hasNewTarget }: FailedWorkload, pod: Pod): boolean {
+export function isBystander(workload: FailedWorkload, pod: Pod): boolean {
+  const { bystandersUntil, hasNewTarget } = workload;
   if (bystandersUntil === undefined || hasNewTarget === true || belongsToNode(pod)) return false;
-  return createdAt(pod) <= bystandersUntil && !failedPods.includes(keyOf(pod));
+  return createdAt(pod) <= bystandersUntil && !hasFailed(workload, pod);
 }
 
 /**
@@ -28,12 +32,13 @@ export function followBystanders(
   before: FailedWorkload,
   pods: readonly Pod[],
   failing: readonly Pod[],
+  time: number,
 ): Pick<FailedWorkload, 'bystandersUntil' | 'failedPods'> {
   const { bystandersUntil, failedPods } = before;
   if (failing.length === 0) return { bystandersUntil, failedPods };
-  const present = new Set(pods.map(keyOf));
-  const recovered = failedPods?.filter((key) => present.has(key)) ?? [];
-  const failed = new Set([...recovered, ...failing.map(keyOf).sort()]);
+  // Pods recover one after the other. But one that has been well for a while beside a failing one is a bystander again.
+  const recovering = pods.filter((pod) => hasFailed(before, pod) && isTroubled(pod, before.trouble, time));
+  const failed = new Set([...recovering, ...failing].map(keyOf).sort());
   // A new release starts while the one before still fails, and may be the repair.
   const templates = new Set(failing.map(witnessKey));
   const others = pods.filter((pod) => templates.has(witnessKey(pod)) && !failed.has(keyOf(pod)));

@@ -7,7 +7,7 @@ import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-wo
 import type { Harm } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { followBystanders, isBystander } from './bystanders.js';
+import { followBystanders, hasFailed, isBystander } from './bystanders.js';
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followAccused, hasLaterVersion } from './later-versions.js';
 import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
@@ -167,7 +167,7 @@ function followWarning(context: StartContext, before: FailedWorkload, { isExpose
 function followFailure(context: StartContext, before: FailedWorkload, evidence: Evidence, facts: Facts): FailedWorkload {
   const { time, now } = context;
   const failing = evidence.sightings.filter(isFailing);
-  const wellSince = seemsWell(before, evidence) ? (before.wellSince ?? now) : undefined;
+  const wellSince = seemsWell(before, evidence, facts) ? (before.wellSince ?? now) : undefined;
   const failedFor = failureTime(before, time);
   const stands = before.stands === true || failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
   const hasNewTarget = before.hasNewTarget === true && !failing.some(({ node }) => node.state === 'done');
@@ -192,13 +192,17 @@ function followFailure(context: StartContext, before: FailedWorkload, evidence: 
     ...unattended,
     accused,
     goneSince: cannotClearVersion(before, evidence.all, isOld, time) ? goneSince : undefined,
-    ...(!hasNewTarget && followBystanders(before, onOtherNodes, failingPods)),
+    ...(!hasNewTarget && followBystanders(before, onOtherNodes, failingPods, time)),
   };
 }
 
-/** A pod that restarts where the workload failed has proved nothing. */
-const seemsWell = ({ nodes }: FailedWorkload, { sightings, pods }: Evidence): boolean =>
-  pods.some(isReady) && !sightings.some((each) => isFailing(each) || nodes.includes(each.node.name));
+/** A pod that restarts where the workload failed has proved nothing. One that still fails counts, although an outage may excuse it now. */
+function seemsWell(workload: FailedWorkload, { sightings, pods }: Evidence, { updated }: Facts): boolean {
+  const stillFails = (pod: Pod): boolean =>
+    !isReady(pod) && hasFailed(workload, pod) && updated.some(({ name }) => name === pod.spec?.nodeName);
+  const isSeen = sightings.some((each) => isFailing(each) || workload.nodes.includes(each.node.name));
+  return pods.some(isReady) && !isSeen && !pods.some(stillFails);
+}
 
 /** Whether a node is taking a fix, or the workload is starting on one that has a new target. */
 function isBeingFixed(context: StartContext, { hasNewTarget, nodes }: FailedWorkload, { pods }: Evidence, { retried }: Roles): boolean {

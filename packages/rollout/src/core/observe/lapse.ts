@@ -16,11 +16,16 @@ export const week = 7 * day;
 export const lapsesAt = ({ goneSince }: FailedWorkload): number => (timeOf(goneSince) ?? Infinity) + week;
 
 /** Whether the workload has no pod, or half of its pods on old nodes fail. The release that has failed counts, as long as it is there. */
-export function cannotClearVersion({ witness }: FailedWorkload, pods: readonly Pod[], isOld: (pod: Pod) => boolean, time: number): boolean {
+export function cannotClearVersion(
+  { witness, trouble }: FailedWorkload,
+  pods: readonly Pod[],
+  isOld: (pod: Pod) => boolean,
+  time: number,
+): boolean {
   const old = pods.filter(isOld);
   const ofRelease = old.filter((pod) => witnessKey(pod) === witness);
   const compared = ofRelease.length > 0 ? ofRelease : old;
-  return pods.length === 0 || (compared.length > 0 && 2 * countOf(compared, (pod) => isTroubled(pod, time)) >= compared.length);
+  return pods.length === 0 || (compared.length > 0 && 2 * countOf(compared, (pod) => isTroubled(pod, trouble, time)) >= compared.length);
 }
 
 /** Turns a verdict into a warning. */

@@ -113,9 +113,13 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   return { kind: cannotRun || hasError ? 'fails' : 'unready', stage, hasError, text: textOf(pod, error), until };
 }
 
-/** Whether the pod has more trouble than a start explains. A crash loop shows as ready between two crashes. */
-export const isTroubled = (pod: Pod, time: number): boolean =>
-  (symptomOf(pod, time, undefined)?.stage ?? 'starting') !== 'starting' || crashedWithin(pod, longestBackoff, time);
+/** Whether the pod has such trouble, and more than a start explains. A crash loop shows as ready between two crashes. */
+export function isTroubled(pod: Pod, trouble: Symptom['kind'], time: number): boolean {
+  const found = symptomOf(pod, time, undefined);
+  // A standby is never ready, and that is no sign of a version that crashes pods.
+  const hasTrouble = found !== undefined && found.stage !== 'starting' && (trouble === 'unready' || found.kind === 'fails');
+  return hasTrouble || crashedWithin(pod, longestBackoff, time);
+}
 
 /** The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards counting too few workloads. */
 function familyOf(pod: Pod): string {

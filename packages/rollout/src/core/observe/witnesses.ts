@@ -101,6 +101,8 @@ function splitEntry(entry: string): readonly [entry: string, well: number] {
   return [trouble, Number(well)];
 }
 
+const joinEntry = ([entry, well]: readonly [string, number]): string => (well === 0 ? entry : `${entry} ${well}`);
+
 const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
 const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
@@ -133,8 +135,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
     const hasRun = peers.some((pod) => isReady(pod) && isOnNewNode(pod));
     return { troubles, well, hasRun, ready: countOf(peers, isServing), revisions: new Set(old.map(revisionOf)) };
   });
-  const known = new Set(broken);
-  const wellDuring = lazy(() => new Map(broken.map(splitEntry).sort(([, a], [, b]) => a - b)));
+  const known = new Map(broken.map(splitEntry));
 
   /** A DaemonSet with a wrong image tag stops at its first pod, wherever that is. */
   function hasWrongTag(pod: Pod): boolean {
@@ -195,7 +196,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
 
   /** Trouble of a whole workload is over once more of its pods are well on old nodes. Between two restarts, any pod is well. */
   function failedBefore(pod: Pod, kind: Kind, track?: Track): boolean {
-    const wellThen = (trouble: Kind): number | undefined => wellDuring().get(workloadEntry(pod, trouble));
+    const wellThen = (trouble: Kind): number | undefined => known.get(workloadEntry(pod, trouble));
     const isOver = (trouble: Kind): boolean => factsOf(peersOf(pod)).well.length > (wellThen(trouble) ?? Infinity);
     if (wellThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
     // A pod that was down with all the others had no trouble of its own.
@@ -254,8 +255,7 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   }
 
   function remember(nodes: readonly string[]): Memory {
-    const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Set(known)];
-    const ended = new Set<string>();
+    const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Map(known)];
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
@@ -263,28 +263,26 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
       const count = Math.max(peers.every(isServing) ? 0 : (counts.get(key) ?? 0), factsOf(peers).ready);
       if (isWitness) counts.delete(key);
       if (isWitness) counts.set(key, count);
-      const gone = kinds.filter((kind) => !peers.some((peer) => has(peer, kind) || has(peer, 'fails')));
-      for (const kind of gone) ended.add(workloadEntry(pod!, kind));
+      for (const kind of kinds) if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) entries.delete(workloadEntry(pod!, kind));
       // What an earlier version has broken excuses nothing.
       const old = here.filter((each) => isOld(nodeOf(each)));
       for (const each of old) {
         const isDown = belongsToNode(each) ? symptom(each) !== undefined : lastingNameOf(each) === podName(each) && has(each, 'unready');
-        entries[isDown ? 'add' : 'delete'](podEntry(each));
-        if (has(each, 'restarts')) entries.add(workloadEntry(each, 'restarts'));
+        if (isDown) entries.set(podEntry(each), 0);
+        else entries.delete(podEntry(each));
+        if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);
       }
       // This drain lowers the number of ready pods, which must not make a standby testify.
       for (const peer of isWitness && old.length > 0 ? peers : [])
-        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') entries.add(`${podName(peer)} unready`);
+        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') entries.set(`${podName(peer)} unready`, 0);
     }
-    for (const entry of known) if (ended.has(splitEntry(entry)[0])) entries.delete(entry);
     const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
     for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
-      if (hasWrongTag(pod)) entries.add(podEntry(pod));
+      if (hasWrongTag(pod)) entries.set(podEntry(pod), 0);
       const { troubles, well } = factsOf(peersOf(pod));
-      const count = (kind: Kind): string => (kind === 'restarts' || well.length === 0 ? '' : ` ${well.length}`);
-      for (const kind of troubles) entries.add(workloadEntry(pod, kind) + count(kind));
+      for (const kind of troubles) entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : well.length);
     }
-    const newest = bounded([...entries].reverse(), maximumCharacters).toReversed();
+    const newest = bounded([...entries].map(joinEntry).reverse(), maximumCharacters).toReversed();
     return {
       wasReady: counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumWorkloads)) : undefined,
       broken: newest.length > 0 ? newest : undefined,

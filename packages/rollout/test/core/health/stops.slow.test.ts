@@ -62,8 +62,10 @@ describe.each([...matrixWith(every, {}), ...matrixWith(automatic, withCanary)])(
     expect(pool.run(10).said()).not.toContain('stops blocking');
   });
 
-  it('a workload that fails only on updated nodes never lapses', () => {
+  it('a workload that fails only on updated nodes never lapses, although a standby on an old node is not ready', () => {
     const pool = stopped();
+    pool.pods = [...pool.pods, app('web', third, unready)];
+    pool.after(0);
     pool.after(90 * day);
     land(pool.newVersion().release(first), app('web', first, crashing)).after(0);
     pool.after(90 * day);
@@ -83,6 +85,42 @@ describe.each(matrix(every))('%s', (kind, it) => {
     const over = withOldPods(onOldNodes());
     expect([finishes(over), over.started, blamed(over)]).toEqual([false, [first], 'apps/web']);
     expect(finishes(withOldPods(during))).toBe(true);
+  });
+
+  it('an outage is measured by the last drain, since each drain leaves fewer pods on old nodes', () => {
+    const pool = kinds[kind]({}, 4);
+    pool.pods = [app('web', first, crashing), app('web', second), app('web', third, crashing), app('web', fourth)];
+    pool.after(0);
+    pool.pods = [app('web', third, crashing), app('web', fourth)];
+    land(pool.release(first), app('web', first, crashing)).after(0);
+    land(pool.release(second), app('web', third));
+    expect([finishes(pool), pool.started]).toEqual([false, [first, second]]);
+  });
+
+  describe('with a pod that runs on the first node, and one that crashes on the second', () => {
+    function stopped(podOn: (node: string, status?: object) => Pod): Rollout {
+      const pool = kinds[kind]({}, 4);
+      pool.pods = [podOn(first), podOn(fourth)];
+      pool.update(first);
+      land(pool.release(second), podOn(first), podOn(second, crashing)).after(0);
+      return pool.run(6);
+    }
+
+    it('an outage on old nodes does not let the first one end the verdict', () => {
+      const pool = stopped(daemon);
+      becomes(pool, daemon(fourth, crashing));
+      expect([pool.run(12).started, blamed(pool)]).toEqual([[first, second], 'apps/logs']);
+    });
+
+    it('nor does a failure of the first one that is over', () => {
+      const pool = stopped((node, status) => app('web', node, status));
+      becomes(pool, app('web', first, crashing));
+      pool.after(0);
+      becomes(pool, app('web', first));
+      pool.after(1);
+      pool.pods = pool.pods.filter(({ spec }) => spec?.nodeName !== second);
+      expect([pool.run(12).started, blamed(pool)]).toEqual([[first, second], 'apps/web']);
+    });
   });
 
   it.each<[string, (node: string, status?: object) => Pod]>([
