@@ -25,7 +25,10 @@ export function cannotClearVersion(
   const old = pods.filter(isOld);
   const ofRelease = old.filter((pod) => witnessKey(pod) === witness);
   const compared = ofRelease.length > 0 ? ofRelease : old;
-  return pods.length === 0 || (compared.length > 0 && 2 * countOf(compared, (pod) => isTroubled(pod, trouble, time)) >= compared.length);
+  if (compared.length === 0) return pods.length === 0;
+  // Some pods that are not ready may be standbys, but not all.
+  const isNoneReady = compared.every((pod) => isTroubled(pod, 'unready', time));
+  return isNoneReady || 2 * countOf(compared, (pod) => isTroubled(pod, trouble, time)) >= compared.length;
 }
 
 /** Turns a verdict into a warning. */
