@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { kinds } from '../src/world/drivers.js';
-import { type Outcome, play } from '../src/stories/play.js';
+import type { Outcome } from '../src/stories/chronicle.js';
+import { play } from '../src/stories/play.js';
 import { faults, reactions, storyOf, titleOf, waysToJoin } from '../src/stories/story.js';
 
 const { MIXED_SEED: first, MIXED_SEEDS: count } = process.env;

@@ -1,8 +1,10 @@
 // What the version has really done, read from pods and hosts.
+import { marks } from '@gardener-inplace/api';
+import { hasLabel } from '../world/actors.js';
 import type { ModelPod, World } from '../world/world.js';
 import { isFaulty } from './hosts.js';
 import { troubleByVersion } from './kubelets.js';
-import type { Story } from './story.js';
+import { isByHand, type Story } from './story.js';
 
 /** Minutes of failure until the version is held to be bad. A pod that shows no error may be loading. */
 export const verdictAfter = { crashes: 5, unready: 30 } as const;
@@ -25,6 +27,13 @@ export function hasIllNode(world: World, story: Story): boolean {
   }
   const withFailedPod = victims(world, story).flatMap((pod) => (hasFailed(pod) ? pod.node! : []));
   return [...world.dead, ...withFailedPod].some(world.wasUpdatedByPool);
+}
+
+/** The nodes whose update can no longer be called off. */
+export function orderedNodes(world: World, story: Story): string[] {
+  // A person's selection is not called off, and machine-controller-manager takes no selection back.
+  const isBinding = isByHand(story) || story.kind === 'conductor';
+  return isBinding ? world.names.filter((name) => world.isCordoned(name) && hasLabel(world, name, marks.selected)) : [];
 }
 
 /** Whether a pod of `shop` has run for over two hours on a node that the pool has updated. */

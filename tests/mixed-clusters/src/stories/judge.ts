@@ -1,10 +1,9 @@
 // Checks the promises about versions against what happens in the world. It reads the pool's status, and never its record.
-import { marks } from '@gardener-inplace/api';
 import type { ModelPod, World } from '../world/world.js';
-import { hasIllNode, hasShopRunLong, verdictAfter, victims } from './harm.js';
+import { hasIllNode, hasShopRunLong, orderedNodes, verdictAfter, victims } from './harm.js';
 import { firstTarget } from './hosts.js';
 import type { Deeds } from './people.js';
-import { applicationFaults, isByHand, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
+import { applicationFaults, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
 
 /** What the pool says in one minute. */
 export interface Told {
@@ -167,12 +166,7 @@ export class Judge {
   }
 
   private now(): Moment {
-    const { world, story } = this;
-    // A person's selection is not called off, and machine-controller-manager takes no selection back.
-    const isBinding = isByHand(story) || story.kind === 'conductor';
-    const isUnderWay = (name: string): boolean =>
-      world.isCordoned(name) && world.node(name).metadata?.labels?.[marks.selected] !== undefined;
-    return { at: world.minute, ordered: isBinding ? world.names.filter(isUnderWay) : [] };
+    return { at: this.world.minute, ordered: orderedNodes(this.world, this.story) };
   }
 
   private watchRescue(): void {

@@ -32,7 +32,7 @@ function troubleByIncident(
   return landedAt >= incident.from ? 'no-image' : undefined;
 }
 
-function usualTrouble(
+export function usualTrouble(
   { minute }: World,
   { applications, doJobsCrash }: Story,
   { app, kind, landedAt = -Infinity }: ModelPod,

@@ -5,7 +5,8 @@ import { cordon, hasLabel, label, leftAlone, select } from '../world/actors.js';
 import type { Pool } from '../world/drivers.js';
 import type { ModelPod, World } from '../world/world.js';
 import { bootOldKernel, downgradePackage, repair } from './hosts.js';
-import { isByHand, pauseMinutes, type Person, type Reaction, type Story } from './story.js';
+import { isByHand, pauseMinutes, type Person, type Story } from './story.js';
+import { takeWayBack, undoWayBack } from './way-back.js';
 import { livePods, type Spec } from './workloads.js';
 
 /** What the person has done so far, for the judge. */
@@ -13,6 +14,8 @@ export interface Deeds {
   reactedAt?: number;
   /** The host that they have repaired or downgraded. */
   mended?: string;
+  /** When they undid their reaction, although nothing was fixed. */
+  undoneAt?: number;
   /** When they accepted, fixed or repaired the version. */
   endedAt?: number;
   /** Nodes that they have deleted or set aside. */
@@ -54,19 +57,21 @@ export class OnCall {
   /** Once a minute. */
   look({ blocker, needsPerson, wayBack }: PoolStatus): void {
     const { world } = this.scene;
-    const { isWatching, reaction, thinksFor, tidiesAfter } = this.person;
+    const { isWatching, reaction, undoesAfter = Infinity, thinksFor, tidiesAfter } = this.person;
     const { reactedAt, endedAt } = this.deeds;
     const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
     const seen = needsPerson ?? (isWatching ? offer : undefined);
     if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen, wayBack);
     if (this.draining !== undefined) for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
-    if (reactedAt !== undefined && world.minute === reactedAt + thinksFor) this.end();
+    const sinceReaction = world.minute - (reactedAt ?? Infinity);
+    if (sinceReaction === undoesAfter) this.undo(wayBack);
+    if (endedAt === undefined && sinceReaction >= thinksFor) this.end();
     if (endedAt === undefined) return;
     this.followAdvice(needsPerson ?? offer);
     if (world.minute >= endedAt + tidiesAfter) this.tidy(wayBack);
   }
 
-  private react(reaction: Reaction, blocker: Blocker, wayBack: PoolStatus['wayBack']): void {
+  private react(reaction: Person['reaction'], blocker: Blocker, wayBack: PoolStatus['wayBack']): void {
     const { world, shop, log } = this.scene;
     const node = blocker.action?.node ?? /node-\d+/.exec(blocker.detail)?.[0];
     if (node === undefined) return;
@@ -74,6 +79,8 @@ export class OnCall {
     this.deeds.reactedAt = world.minute;
     if (this.person.pauses) pause(this.scene);
     switch (reaction) {
+      case 'waits':
+        return;
       case 'repairs the host':
         return this.mend(node, repair);
       case 'boots the old kernel':
@@ -109,17 +116,15 @@ export class OnCall {
   }
 
   private rescue(wayBack: PoolStatus['wayBack']): void {
-    const { world } = this.scene;
     if (wayBack === undefined) return;
-    for (const name of wayBack.cordon) {
-      this.setCordonOwner(name, wayBack.cordonOwner);
-      this.cordon(name);
-    }
-    for (const pod of world.pods) if (wayBack.pods.some(({ name }) => name === pod.name)) world.stop(pod);
+    takeWayBack(this.scene.world, wayBack);
+    for (const name of wayBack.cordon) this.cordoned.add(name);
   }
 
-  private setCordonOwner(name: string, owner: string | null): void {
-    this.scene.world.store.patch('nodes', name, { metadata: { annotations: { [marks.cordonOwner]: owner } } });
+  private undo(wayBack: PoolStatus['wayBack']): void {
+    this.scene.log('a person undoes that, although nothing is fixed');
+    this.deeds.undoneAt = this.scene.world.minute;
+    this.tidy(wayBack);
   }
 
   private end(): void {
@@ -142,10 +147,14 @@ export class OnCall {
     if (blocker?.detail.includes('unhealthyPodEvictionPolicy')) this.deleteUnready(livePods(world, 'shop'));
     if (type !== 'accept') return;
     if (this.person.ending === 'accepts' && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    const isConductor = story.kind === 'conductor';
     // A conductor sees no new target once the nodes that it has updated are gone.
-    const isFixUnseen = story.kind === 'conductor' && !world.names.some(world.wasUpdatedByPool);
-    if (isFixUnseen && workload !== undefined) this.setAside(workload, { as: 'accepted' });
-    if (isByHand(story) && blocker?.detail.includes('have a new pod of it start')) this.restartOne(workload!.replace('apps/', ''));
+    const isFixUnseen = isConductor && !world.names.some(world.wasUpdatedByPool);
+    const mayAccept = isFixUnseen && this.person.neverAccepts !== true;
+    if (mayAccept && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    // These pools make no retrial of their own.
+    const needsHelp = isByHand(story) || (isConductor && this.person.neverAccepts === true);
+    if (needsHelp && blocker?.detail.includes('have a new pod of it start')) this.restartOne(workload!.replace('apps/', ''));
     // A fix goes to the ill node first.
     if (this.person.ending === 'fixes' && isByHand(story) && node !== undefined && world.names.includes(node)) select(world, node);
   }
@@ -162,11 +171,9 @@ export class OnCall {
     const { world, story, shop } = this.scene;
     shop.replicas = story.applications[0]!.replicas;
     for (const name of this.inRepair) if (this.setAside(name, undefined)) this.inRepair.delete(name);
-    for (const name of wayBack?.uncordon.filter((each) => this.cordoned.has(each)) ?? []) {
-      this.setCordonOwner(name, null);
-      cordon(world, name, null);
-      this.cordoned.delete(name);
-    }
+    const rescued = wayBack?.uncordon.filter((each) => this.cordoned.has(each)) ?? [];
+    undoWayBack(world, rescued);
+    for (const name of rescued) this.cordoned.delete(name);
     for (const name of this.cordoned) {
       const isInUpdate = hasLabel(world, name, marks.selected) || world.node(name).metadata?.annotations?.[marks.cordonOwner] !== undefined;
       if (isInUpdate) continue;

@@ -52,7 +52,11 @@ export interface Application {
 export interface Person {
   /** Reacts as soon as the pool offers to accept something, and not only when called. */
   readonly isWatching: boolean;
-  readonly reaction: Reaction;
+  readonly reaction: Reaction | 'waits';
+  /** From the reaction until they undo it, although nothing is fixed. Default: they wait for the ending. */
+  readonly undoesAfter?: number;
+  /** They leave it to the pool to find a fix that it cannot see. */
+  readonly neverAccepts?: boolean;
   /** Pauses the pool right after the reaction. */
   readonly pauses?: boolean;
   /** `fixes` brings a new version, and `repairs` makes this one work on every host. */
@@ -84,7 +88,7 @@ export interface Story {
 export const isOneOf = (list: readonly Fault[], fault: Fault): boolean => list.includes(fault);
 export const isByHand = ({ kind }: Pick<Story, 'kind'>): boolean => kind.endsWith('by hand');
 
-function applicationsOf(pick: Picker, nodes: number, fault: Fault): readonly Application[] {
+export function applicationsOf(pick: Picker, nodes: number, fault: Fault): readonly Application[] {
   const application = (name: string, kind: Application['kind'], replicas: number): Application => ({
     name,
     kind,

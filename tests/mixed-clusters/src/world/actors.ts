@@ -12,6 +12,13 @@ export const cordon = (world: World, name: string, unschedulable: true | null) =
 export const label = (world: World, name: string, labels: object) => world.store.patch('nodes', name, { metadata: { labels } });
 export const hasLabel = (world: World, name: string, key: string): boolean => world.node(name).metadata?.labels?.[key] !== undefined;
 
+/** The kubelet reports the kernel that its host has booted. */
+export function reportKernel(world: World, name: string): void {
+  const kernelVersion = `6.12.${world.versionOf(name)}`;
+  if (world.node(name).status?.nodeInfo?.kernelVersion === kernelVersion) return;
+  world.store.patch('nodes', name, { status: { nodeInfo: { kernelVersion } } });
+}
+
 export function drainAndReboot(world: World, name: string): void {
   if (world.isDown(name)) return;
   cordon(world, name, true);

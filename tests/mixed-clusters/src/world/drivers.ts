@@ -68,7 +68,7 @@ export function settle(world: World, pass: () => boolean): void {
 }
 
 /** A decision may take two writes, so this asks until there is none. */
-function decide(ask: () => Result<Write | undefined>, send: (writes: readonly Write[]) => unknown): string | undefined {
+export function decide(ask: () => Result<Write | undefined>, send: (writes: readonly Write[]) => unknown): string | undefined {
   for (let count = 0; count < 3; count += 1) {
     const result = ask();
     if (!result.ok) return result.error.code;

@@ -1,8 +1,9 @@
 // Judges a year by hosts, pods and what the pool says. Of the record it knows only the size.
 import { livePods } from '../stories/workloads.js';
 import type { World } from '../world/world.js';
-import { day, week } from './calendar.js';
-import type { Hosts, Plan } from './hosts.js';
+import { day, week } from '../world/calendar.js';
+import type { Plan } from '../world/in-place-pools.js';
+import type { Hosts } from './hosts.js';
 
 const longestAllowedWait = 21 * day;
 /** Several times what a round of this cluster needs. A record that gained an entry each week would pass it. */
@@ -11,6 +12,7 @@ const longestAllowedRecord = 8000;
 /** A preview for which the pool has stopped. It never runs again, so only time and a later kernel can end that. */
 interface Blame {
   readonly kernel: number;
+  /** When it last had a pod on that kernel or a later one. The seven days count from then. */
   lastPodAt: number;
 }
 
@@ -28,16 +30,17 @@ export class YearJudge {
     this.hosts = hosts;
   }
 
-  watch({ poolStatus, status }: Plan): void {
+  watch(plans: readonly Plan[]): void {
     const { world } = this;
     for (const [name, since] of this.hosts.waitingSince) {
       this.longestWait = Math.max(this.longestWait, world.minute - since);
       if (world.minute - since > longestAllowedWait) this.breach('no node waits more than 21 days', name);
     }
     if (world.killed.length > 0) this.breach('no pod is deleted', world.killed.join());
-    if ((status.record?.length ?? 0) > longestAllowedRecord) this.breach('the record does not grow', status.record!);
+    for (const { record = '' } of plans.map(({ status }) => status))
+      if (record.length > longestAllowedRecord) this.breach('the record does not grow', record);
     for (const [app, blame] of this.blamed) this.followBlame(app, blame);
-    this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
+    for (const { poolStatus } of plans) this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
     this.kernelsBefore = new Map(world.versions);
   }
 
@@ -49,10 +52,8 @@ export class YearJudge {
 
   private followBlame(app: string, blame: Blame): void {
     const { world } = this;
-    const pods = livePods(world, app);
-    if (pods.length > 0) blame.lastPodAt = world.minute;
-    // It fails on an older kernel too, which clears this one.
-    if (pods.some(({ node }) => node !== undefined && world.versionOf(node) < blame.kernel)) this.blamed.delete(app);
+    if (livePods(world, app).some(({ node }) => node !== undefined && world.versionOf(node) >= blame.kernel))
+      blame.lastPodAt = world.minute;
     for (const { node, version, minute } of world.updates.slice(-world.names.length)) {
       if (minute !== world.minute || (this.kernelsBefore.get(node) ?? 1) >= blame.kernel) continue;
       if (version === blame.kernel) this.breach('the accused kernel stays stopped', `${node}, in spite of ${app}`);
@@ -61,6 +62,6 @@ export class YearJudge {
   }
 
   private breach(promise: string, detail: string): void {
-    if (!this.breaches.has(promise)) this.breaches.set(promise, `on day ${Math.floor(this.world.minute / day)}: ${detail}`);
+    if (!this.breaches.has(promise)) this.breaches.set(promise, `day ${Math.floor(this.world.minute / day)}: ${detail}`);
   }
 }

@@ -1,11 +1,11 @@
-// What happens to a cluster in a year. No kernel is at fault for any of it. Every frequency is an assumption.
+// What happens to a cluster in a year. No kernel is at fault for any of this. Every frequency is an assumption.
 import { runPods } from '../stories/kubelets.js';
 import type { Application } from '../stories/story.js';
 import { deployment, revisions, runApplication, type Spec } from '../stories/workloads.js';
-import { cordon } from '../world/actors.js';
+import { scaleDown } from '../world/autoscaler.js';
 import { type Picker, picker } from '../world/picker.js';
 import type { ModelPod, Trouble, World } from '../world/world.js';
-import { Calendar, day, hour, week } from './calendar.js';
+import { type Calendar, day, hour, week } from '../world/calendar.js';
 import type { Hosts } from './hosts.js';
 
 const applications: readonly Application[] = [
@@ -18,7 +18,7 @@ const applications: readonly Application[] = [
 ];
 
 export class Life {
-  readonly calendar = new Calendar();
+  private readonly calendar: Calendar;
   private readonly world: World;
   private readonly hosts: Hosts;
   private readonly pick: Picker;
@@ -28,7 +28,8 @@ export class Life {
   /** By application: what is wrong with it now. */
   private readonly faults = new Map<string, (pod: ModelPod) => Trouble | undefined>([['legacy', () => 'crashes']]);
 
-  constructor(world: World, hosts: Hosts, seed: number, weeks: number) {
+  constructor(world: World, hosts: Hosts, calendar: Calendar, seed: number, weeks: number) {
+    this.calendar = calendar;
     this.world = world;
     this.hosts = hosts;
     this.pick = picker(`year ${seed}`);
@@ -42,13 +43,31 @@ export class Life {
     for (let start = 0; start < weeks * week; start += week) this.planWeek(start);
   }
 
+  /** Adds a fault that lasts all year. */
+  afflict(app: string, troubleOf: (pod: ModelPod) => Trouble | undefined): void {
+    this.faults.set(app, troubleOf);
+  }
+
+  /** A new machine has the oldest kernel of the cluster. */
+  replaceLostNodes(): void {
+    const { world } = this;
+    const kernel = Math.min(...world.names.map(world.versionOf));
+    const remaining = world.names.filter((name) => !name.startsWith('extra')).length;
+    for (let index = remaining; index < this.lastingNodes.length; index += 1) {
+      const name = `node-${world.minute + index}`;
+      world.join(name, kernel);
+      this.startNetwork(name);
+      this.hosts.installKernel(name);
+    }
+  }
+
   private planWeek(start: number): void {
     const someTime = (): number => start + this.pick(0, 1, 2, 3, 4, 5, 6) * day + this.pick(1, 7, 8, 9, 11, 14, 20) * hour;
     const isOneInFour = (): boolean => this.pick(true, false, false, false);
     this.planKernel(start + day + 6 * hour);
     this.planRelease(someTime());
     this.planExtraNode(someTime());
-    this.calendar.add(someTime(), () => this.hosts.restartController());
+    this.calendar.add(someTime(), () => this.hosts.pools.restartController());
     for (let index = 0; index < 3; index += 1) this.planPreview(`preview${start / week}x${index}`, start + this.pick(2, 9, 14, 20) * hour);
     if (isOneInFour()) this.planIncident(someTime());
     if (isOneInFour()) this.planOutage(someTime());
@@ -93,16 +112,7 @@ export class Life {
       world.join(name, world.target);
       this.startNetwork(name);
     });
-    calendar.add(at + 10 * hour, () => this.scaleDown(name));
-  }
-
-  private scaleDown(name: string): void {
-    const { calendar, world } = this;
-    const isProtected = world.node(name).metadata?.annotations?.['cluster-autoscaler.kubernetes.io/scale-down-disabled'] !== undefined;
-    if (isProtected || world.isCordoned(name)) return calendar.add(world.minute + 6 * hour, () => this.scaleDown(name));
-    cordon(world, name, true);
-    world.store.patch('nodes', name, { spec: { taints: [{ key: 'ToBeDeletedByClusterAutoscaler', effect: 'NoSchedule' }] } });
-    calendar.add(world.minute + 2, () => world.removeNode(name));
+    calendar.add(at + 10 * hour, () => scaleDown(world, calendar, name));
   }
 
   /** A preview has one pod, and exists during the week's reboots. One preview in six breaks and is never repaired. */

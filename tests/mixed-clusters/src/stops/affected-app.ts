@@ -1,0 +1,56 @@
+// An application that some versions break, and that also fails for reasons of its own.
+import { livePods } from '../stories/workloads.js';
+import type { ModelPod, Trouble, World } from '../world/world.js';
+
+export type Symptom = 'crashes' | 'unready';
+
+/** The kubelet takes a container for recovered after this many minutes without a crash. */
+const longestBackoff = 10;
+
+export class AffectedApp {
+  readonly name: string;
+  /** What a bad version does to its pods. */
+  readonly symptom: Symptom;
+  readonly badVersions = new Set<number>();
+  /** The only pod that a bad version breaks. Default: all of them. */
+  onlyPod: string | undefined;
+  /** What all pods have while a dependency is down. */
+  outage: Symptom | undefined;
+  /** What the other pods have at a peak of load, if a bad version has taken some out. */
+  overload: Symptom | undefined;
+  private readonly world: World;
+
+  constructor(world: World, name: string, symptom: Symptom) {
+    this.world = world;
+    this.name = name;
+    this.symptom = symptom;
+  }
+
+  /** Those that are on a node. */
+  get pods(): ModelPod[] {
+    return livePods(this.world, this.name).filter(({ node }) => node !== undefined);
+  }
+
+  /** The pods that fail because of their node's version. */
+  get victims(): ModelPod[] {
+    return this.pods.filter((pod) => this.isBrokenByVersion(pod) && pod.container?.trouble === this.symptom);
+  }
+
+  troubleOf(pod: ModelPod): Trouble | undefined {
+    if (pod.app !== this.name) return undefined;
+    if (this.isBrokenByVersion(pod)) return this.symptom;
+    return this.outage ?? (this.victims.length > 0 ? this.overload : undefined);
+  }
+
+  /** Whether the pod is ready, and has not crashed for ten minutes. */
+  isWell(pod: ModelPod): boolean {
+    const { world } = this;
+    const exit = pod.container?.lastExit;
+    const hasJustCrashed = exit !== undefined && !exit.isByReboot && world.minute - exit.at < longestBackoff;
+    return world.isHealthy(pod) && !hasJustCrashed;
+  }
+
+  private isBrokenByVersion({ name, node }: ModelPod): boolean {
+    return this.badVersions.has(this.world.versionOf(node!)) && (this.onlyPod ?? name) === name;
+  }
+}

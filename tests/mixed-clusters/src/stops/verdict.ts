@@ -1,0 +1,141 @@
+// When a verdict has to stand, and which updates it allows. This follows the page on health, and reads only pods and hosts.
+import { verdictAfter } from '../stories/harm.js';
+import { hour, week } from '../world/calendar.js';
+import type { ModelPod, World } from '../world/world.js';
+import type { AffectedApp } from './affected-app.js';
+
+/** The judge and the pool may begin to count the seven days up to an hour apart. */
+const sevenDays = week - hour;
+/** The world moves by the minute. */
+const spareMinutes = 2;
+
+export interface Setting {
+  readonly world: World;
+  readonly app: AffectedApp;
+  /** Whether the pool can tell one version from the next without updating a host. */
+  readonly seesVersion: () => boolean;
+  /** Nodes that a person has deleted or set aside. */
+  readonly takenAway: ReadonlySet<string>;
+  /** The nodes whose update can no longer be called off. */
+  readonly ordered: () => readonly string[];
+}
+
+const isFailing = ({ container }: ModelPod): boolean => container?.trouble === 'crashes' || container?.trouble === 'unready';
+
+/** The victims on nodes that the pool has updated, and still watches. */
+const watchedVictims = ({ world, app, takenAway }: Setting): ModelPod[] =>
+  app.victims.filter(({ node }) => world.wasUpdatedByPool(node!) && !takenAway.has(node!));
+
+/** Follows the application until it has failed on the version for long enough. */
+export class Suspicion {
+  /** Whether the application has failed for a reason of its own. */
+  hasHadOutage = false;
+  private failingSince: number | undefined;
+  private readonly setting: Setting;
+
+  constructor(setting: Setting) {
+    this.setting = setting;
+  }
+
+  /** Returns the verdict once it is due. The pool may be quicker, and is then taken at its word. */
+  follow(isPersonCalled: boolean): Verdict | undefined {
+    const { world, app } = this.setting;
+    const [victim] = watchedVictims(this.setting);
+    const others = app.pods.filter(({ node }) => !app.badVersions.has(world.versionOf(node!)));
+    this.hasHadOutage ||= others.some(isFailing);
+    // Only a pod on an old node can show that an outage is over.
+    const isExcused = this.hasHadOutage && !others.some((pod) => app.isWell(pod));
+    this.failingSince = victim === undefined || isExcused ? undefined : (this.failingSince ?? world.minute);
+    const isDue = world.minute - (this.failingSince ?? Infinity) >= verdictAfter[app.symptom] + spareMinutes;
+    if (victim === undefined || !(isDue || isPersonCalled)) return undefined;
+    this.failingSince = undefined;
+    return new Verdict(this.setting, world.versionOf(victim.node!));
+  }
+}
+
+export class Verdict {
+  readonly at: number;
+  /** The first version that it is about. */
+  readonly version: number;
+  private readonly setting: Setting;
+  /** The hosts that have that version or a later one, or were bound to get it. */
+  private readonly exposed: Set<string>;
+  /** The versions that have been tried on an old node. */
+  private readonly tried: Set<number>;
+  private readonly failedPods = new Set<ModelPod>();
+  /** When the verdict began, or an old node was last updated in spite of it. */
+  private lastTryAt: number;
+  private lastFailureAt: number;
+  private lastFailedVersion: number;
+  /** Since when the application has had no pod, or has failed on old nodes too. */
+  private uselessSince: number | undefined;
+
+  constructor(setting: Setting, version: number) {
+    const { world } = setting;
+    this.setting = setting;
+    this.at = world.minute;
+    this.lastTryAt = world.minute;
+    this.lastFailureAt = world.minute;
+    this.lastFailedVersion = version;
+    this.version = version;
+    this.tried = new Set([version]);
+    this.exposed = new Set([...world.names.filter((name) => world.versionOf(name) >= version), ...setting.ordered()]);
+  }
+
+  get hasLaterVersion(): boolean {
+    return this.setting.world.target > this.version;
+  }
+
+  /** Whether the pool needs the seven days before it can try a later version. */
+  get lacksHost(): boolean {
+    const { world, seesVersion, takenAway } = this.setting;
+    const isLeft = (name: string): boolean => this.exposed.has(name) && world.wasUpdatedByPool(name) && !takenAway.has(name);
+    return !seesVersion() && !world.names.some(isLeft);
+  }
+
+  /** Once a minute. Returns whether the verdict still stands. */
+  follow(): boolean {
+    const { world, app } = this.setting;
+    const victims = watchedVictims(this.setting);
+    for (const pod of app.pods) if (isFailing(pod) && this.isOnVersion(pod)) this.failedPods.add(pod);
+    this.lastFailedVersion = Math.max(this.lastFailedVersion, ...victims.map(({ node }) => world.versionOf(node!)));
+    for (const name of world.joined) if (this.hasJoinedWithVersion(name)) this.exposed.add(name);
+    if (victims.length > 0) this.lastFailureAt = world.minute;
+    const old = app.pods.filter((pod) => !this.isOnVersion(pod));
+    const failsOnOldNodes = old.length > 0 && 2 * old.filter(isFailing).length >= old.length;
+    this.uselessSince = app.pods.length === 0 || failsOnOldNodes ? (this.uselessSince ?? world.minute) : undefined;
+    const hasLapsed = this.hasLaterVersion && world.minute - (this.uselessSince ?? Infinity) >= sevenDays;
+    const runsOnVersion = victims.length === 0 && app.pods.some((pod) => this.clearsVersion(pod));
+    // Pods may go on failing on hosts that still wait for the fix.
+    const runsOnFix = world
+      .healthy(app.name)
+      .some(({ node }) => world.versionOf(node!) > this.lastFailedVersion && world.wasUpdatedByPool(node!));
+    return !hasLapsed && !runsOnVersion && !runsOnFix;
+  }
+
+  /** Notes that a node's update has begun, and returns whether the verdict allows that. */
+  admit(node: string): boolean {
+    if (this.exposed.has(node)) return true;
+    const { world } = this.setting;
+    const isAllowed = this.lacksHost ? world.minute - this.lastTryAt >= sevenDays : !this.tried.has(world.target);
+    this.exposed.add(node);
+    this.tried.add(world.target);
+    this.lastTryAt = world.minute;
+    return isAllowed;
+  }
+
+  isOnVersion({ node }: ModelPod): boolean {
+    return this.setting.world.versionOf(node!) >= this.version;
+  }
+
+  private hasJoinedWithVersion(name: string): boolean {
+    const { world } = this.setting;
+    return world.versionOf(name) >= this.version && !world.wasUpdatedByPool(name);
+  }
+
+  /** A pod that has stayed ready beside a failing one shows nothing. */
+  private clearsVersion(pod: ModelPod): boolean {
+    const isTelling = this.failedPods.has(pod) || pod.createdAt >= this.lastFailureAt;
+    return isTelling && this.isOnVersion(pod) && this.setting.world.isHealthy(pod);
+  }
+}
