@@ -105,7 +105,7 @@ export function dueRetrial(context: StartContext, progress: RolloutProgress, see
   return (name: string): boolean => !isSpared(name) && witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
 }
 
-/** Returns a function that says whether a node has the last ready pods of a workload that its drain would send to a version known as bad. */
+/** Returns a function that says whether a node's drain would send the last ready pods of a workload to a version that breaks it. */
 function lastReadyPods(context: StartContext, verdicts: readonly FailedWorkload[]): (name: string) => boolean {
   const atRisk = verdicts.filter((each) => !hasLaterVersion(context, each));
   const nodesOf = (workload: FailedWorkload): ReadonlySet<string | undefined> =>

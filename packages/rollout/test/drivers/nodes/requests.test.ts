@@ -232,18 +232,16 @@ describe('after a workload has failed', () => {
     ]);
   });
 
-  it('a requested drain is no fix, even on a host that has the version, and is called off', () => {
-    const pool = new InPlace({}, 2);
-    pool.pods = [podOf('ReplicaSet', 'web', first)];
-    for (const name of [first, second]) pool.update(name);
-    pool.pods = [podOf('ReplicaSet', 'web', first), podOf('ReplicaSet', 'web', second)];
+  it('a requested drain of the unhealthy node is no fix, and is called off when the acceptance is taken back', () => {
+    const pool = stopped();
+    pool.setAside('apps/web', { as: 'accepted' });
+    pool.pods = [podOf('ReplicaSet', 'slow', first)];
     pool.admits = ({ verb }) => verb !== 'evict';
-    pool.after(10);
-    request(pool, second);
-    expect(pool.state()).toBe('away 2');
-    pool.pods = [podOf('ReplicaSet', 'web', first, backedOff(1)), podOf('ReplicaSet', 'web', second)];
     pool.after(0);
-    expect([pool.stateAfter(6), storedIn(pool).failedWorkloads?.[0]?.stands]).toEqual(['', true]);
+    request(pool, first);
+    expect(pool.state()).toBe('away 1');
+    pool.setAside('apps/web', undefined);
+    expect(pool.stateAfter(1)).toBe('');
   });
 
   it('a request runs once the workload is accepted, which lasts', () => {
