@@ -23,25 +23,44 @@ export class YearJudge {
   longestWait = 0;
   private readonly world: World;
   private readonly hosts: Hosts;
+  private readonly badKernels: ReadonlySet<number>;
+  /** By node: since when it waits, and for how many minutes of those the newest kernel was a good one. */
+  private waits: ReadonlyMap<string, { readonly since: number; readonly minutes: number }> = new Map();
+  private watchedAt = 0;
   private kernelsBefore: ReadonlyMap<string, number> = new Map();
 
-  constructor(world: World, hosts: Hosts) {
+  constructor(world: World, hosts: Hosts, badKernels: ReadonlySet<number> = new Set()) {
     this.world = world;
     this.hosts = hosts;
+    this.badKernels = badKernels;
   }
 
   watch(plans: readonly Plan[]): void {
     const { world } = this;
-    for (const [name, since] of this.hosts.waitingSince) {
-      this.longestWait = Math.max(this.longestWait, world.minute - since);
-      if (world.minute - since > longestAllowedWait) this.breach('no node waits more than 21 days', name);
-    }
+    this.followWaits();
     if (world.killed.length > 0) this.breach('no pod is deleted', world.killed.join());
     for (const { record = '' } of plans.map(({ status }) => status))
       if (record.length > longestAllowedRecord) this.breach('the record does not grow', record);
     for (const [app, blame] of this.blamed) this.followBlame(app, blame);
     for (const { poolStatus } of plans) this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
     this.kernelsBefore = new Map(world.versions);
+  }
+
+  /** While the newest kernel is bad, there is nothing to wait for. */
+  private followWaits(): void {
+    const { minute, target } = this.world;
+    const waits = [...this.hosts.waitingSince].map(([name, since]) => {
+      const before = this.waits.get(name);
+      const earlier = before?.since === since ? before.minutes : 0;
+      const added = this.badKernels.has(target) ? 0 : minute - Math.max(since, this.watchedAt);
+      return [name, { since, minutes: earlier + added }] as const;
+    });
+    for (const [name, { minutes }] of waits) {
+      this.longestWait = Math.max(this.longestWait, minutes);
+      if (minutes > longestAllowedWait) this.breach('no node waits more than 21 days', name);
+    }
+    this.waits = new Map(waits);
+    this.watchedAt = minute;
   }
 
   private noteBlame(app: string | undefined): void {

@@ -61,7 +61,7 @@ function clusterOf(seed: number, weeks: number, policy: Policy) {
 export function playYear(seed: number, weeks = 52): Year {
   const policy = policies[seed % policies.length]!;
   const { world, calendar, hosts, stops } = clusterOf(seed, weeks, policy);
-  const judge = new YearJudge(world, hosts);
+  const judge = new YearJudge(world, hosts, stops?.app.badVersions);
   const events: string[] = [];
   while (world.minute < 0) world.tick();
   let stride = 1;

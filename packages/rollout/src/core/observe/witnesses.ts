@@ -255,7 +255,8 @@ export function witnessesOf(context: StartContext, memory: PoolMemory, versions:
   }
 
   function remember(nodes: readonly string[]): Memory {
-    const [counts, entries] = [new Map(Object.entries(wasReady ?? {})), new Map(known)];
+    const counts = new Map(Object.entries(wasReady ?? {}));
+    const entries = new Map(known);
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
