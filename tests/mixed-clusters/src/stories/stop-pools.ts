@@ -3,7 +3,7 @@ import { type Driver, kinds, type Pool } from '../world/drivers.js';
 import { InPlacePools, mostUrgent, type Plan, rebootPool } from '../world/in-place-pools.js';
 import type { World } from '../world/world.js';
 
-export const withoutTarget = 'InPlacePool without a target';
+const withoutTarget = 'InPlacePool without a target';
 export const twoPools = 'two InPlacePools';
 
 export interface StopPool extends Pool {

@@ -18,7 +18,7 @@ export const plots = [
   'shop breaks for good',
   'shop is scaled to zero for good',
 ] as const;
-export type Plot = (typeof plots)[number];
+type Plot = (typeof plots)[number];
 
 export interface StopStory extends Story {
   readonly plot: Plot;

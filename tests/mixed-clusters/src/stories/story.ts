@@ -20,7 +20,7 @@ const aboutNodes = [
 const aboutShop = ['scales to zero', 'follows the message'] as const;
 const aboutOneHost = ['repairs the host', 'boots the old kernel'] as const;
 export const reactions = [...aboutNodes, ...aboutShop, ...aboutOneHost, 'downgrades the package'] as const;
-export type Reaction = (typeof reactions)[number];
+type Reaction = (typeof reactions)[number];
 
 /** A stale node has an image with the old version, but does not ask for a reboot. */
 export const waysToJoin = ['up to date', 'outdated', 'stale'] as const;
