@@ -4,13 +4,16 @@
 export {
   decodeNode,
   decodeUnclaimed,
+  hasOpenAttempt,
   isAtWork,
   isClaimOver,
   isCordonOfMachineController,
+  isDrainedByMachineController,
   isOrderOfOthers,
   isReadyMarkCurrent,
   isRunOver,
   isTakenUpElsewhere,
+  isUpdatedByGardenlet,
 } from './node/decode.js';
 export { conductorPrefix, type DrainNote, drainNoteOf, isDenial, type Obstacle, type Room, wayBackOwner } from './node/drain-note.js';
 export { encodeEffects, type TaintEffect, timeoutMessage } from './node/encode.js';

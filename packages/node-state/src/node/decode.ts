@@ -1,4 +1,4 @@
-import type { Node } from '@gardener-inplace/api';
+import { marks, type Node } from '@gardener-inplace/api';
 import { claimId, type NodeMarks, readMarks } from './marks.js';
 import type { Phase } from './phase.js';
 
@@ -73,6 +73,14 @@ export const isOrderOfOthers = ({ reason, reasonSince, claim, readyFor, readySin
 export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
   attempt?.ended !== undefined && claim !== undefined && Date.parse(attempt.ended) > Date.parse(claim.since);
 
+/** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
+export function hasOpenAttempt({ attempt, claim, lastUpdate = '' }: NodeMarks): boolean {
+  if (attempt === undefined) return false;
+  if (attempt.target === claim?.target) return true;
+  const lastClaimedAt = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) || 0;
+  return !lastUpdate.startsWith(`${attempt.target}@`) && Date.parse(attempt.started) >= lastClaimedAt;
+}
+
 /** An attempt that began under another orchestrator has no target. */
 const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
   attempt !== undefined && attempt.ended === undefined && (attempt.target === undefined || attempt.target === claim?.target);
@@ -83,6 +91,29 @@ export const isAtWork = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'mar
 
 /** machine-controller-manager reports its progress only in the condition. */
 export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean => reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
+
+/**
+ * Whether a provider's machine controller, if one is running, drains the node. It starts on a node that has both labels. From then on it
+ * follows the condition, even if the labels are removed.
+ *
+ * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel, inPlaceUpdate)
+ */
+export const isDrainedByMachineController = (found: NodeMarks): boolean =>
+  isTakenUpElsewhere(found) ||
+  (found.candidate &&
+    found.selected &&
+    (found.reason === undefined ||
+      found.reason === 'CandidateForUpdate' ||
+      (found.reason === 'UpdateSuccessful' && found.results.length === 0)));
+
+/**
+ * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines. Other controllers must leave the node
+ * alone meanwhile.
+ *
+ * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
+ */
+export const isUpdatedByGardenlet = ({ metadata }: Node): boolean =>
+  metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined || metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
 
 /** Compares whole seconds, because conditions store no fractions. */
 const isBefore = (a: string, b: string): boolean => Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);

@@ -1,10 +1,10 @@
 import { resources } from '@gardener-inplace/api';
+import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { type DisruptionFacts, type Disruptions, disruptionsOf, indexPods } from '../drain/disruptions.js';
 import { hasDrainLimit, isFailing } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
 import { podsToDrain } from '../drain/pods.js';
 import { endOfDelay } from '../node/load-balancers.js';
-import { isUpdatedByGardenlet } from '../node/other-programs.js';
 import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
 import { withRecorded } from '../policy/actions.js';

@@ -1,8 +1,8 @@
 // The one model of a node.
 import type { Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
-import { type Obstacle, readMarks, wayBackOwner } from '@gardener-inplace/node-state/internal';
-import { hasOpenAttempt, type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
+import { hasOpenAttempt, type Obstacle, readMarks, wayBackOwner } from '@gardener-inplace/node-state/internal';
+import { type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
 import { type Harm, isAboutAll } from './record/harm.js';
 

@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import type { NodeMarks, NodeState } from '@gardener-inplace/node-state';
-import { isRequestTarget } from '@gardener-inplace/node-state/internal';
+import { hasOpenAttempt, isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { isoTime } from '../objects/time.js';
 
 /** Milliseconds since the epoch. */
@@ -34,14 +34,6 @@ export function successTime(found: NodeMarks): number | undefined {
 
 /** Whether the node's latest update was only due to a request, whatever the node waits for now. */
 export const wasUpdatedOnRequest = ({ attempt }: NodeMarks): boolean => isRequestTarget(attempt?.target);
-
-/** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
-export function hasOpenAttempt(found: NodeMarks): boolean {
-  const { attempt, claim, lastUpdate = '' } = found;
-  if (attempt === undefined) return false;
-  if (attempt.target === claim?.target) return true;
-  return !lastUpdate.startsWith(`${attempt.target}@`) && Date.parse(attempt.started) >= (lastUpdateTimes(found)?.begun ?? 0);
-}
 
 /** Whether an update has failed on the node, or has begun and is waiting to be run again. Such a node must not return to service. */
 export const isHalfUpdated = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>

@@ -1,33 +1,10 @@
 // What a node shows of the other programs that update it: a provider's machine controller, gardenlet and a conductor.
 import { marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
-import { conductorPrefix, drainNoteOf, isOrderOfOthers, isTakenUpElsewhere } from '@gardener-inplace/node-state/internal';
+import { conductorPrefix, drainNoteOf, isOrderOfOthers, isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 
 /** When the node was marked ready for its agent. Undefined if that is unknown. */
 export const readyMarkSince = (found: NodeMarks): string | undefined => (isOrderOfOthers(found) ? found.reasonSince : found.readySince);
-
-/**
- * Whether a provider's machine controller, if one is running, drains the node. It starts on a node that has both labels. From then on it
- * follows the condition, even if the labels are removed.
- *
- * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel, inPlaceUpdate)
- */
-export const isDrainedByMachineController = (found: NodeMarks): boolean =>
-  isTakenUpElsewhere(found) ||
-  (found.candidate &&
-    found.selected &&
-    (found.reason === undefined ||
-      found.reason === 'CandidateForUpdate' ||
-      (found.reason === 'UpdateSuccessful' && found.results.length === 0)));
-
-/**
- * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines. Other controllers must leave the node
- * alone meanwhile.
- *
- * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
- */
-export const isUpdatedByGardenlet = ({ metadata }: Node): boolean =>
-  metadata?.annotations?.[marks.gardenletNeedsDrain] !== undefined || metadata?.annotations?.[marks.gardenletDrainStart] !== undefined;
 
 /**
  * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or the drain has begun. Meanwhile the node

@@ -1,6 +1,6 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
-import { isUpdatedByGardenlet } from '../../node/other-programs.js';
+import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { type Blocker, needsPerson } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';

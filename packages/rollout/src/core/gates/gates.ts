@@ -1,10 +1,9 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
 // To add a gate, see docs/maintainers/writing-code.md.
 import type { Node } from '@gardener-inplace/api';
-import { readMarks } from '@gardener-inplace/node-state/internal';
+import { isUpdatedByGardenlet, readMarks } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
-import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';

@@ -1,10 +1,10 @@
 import { holdsSlot } from '@gardener-inplace/node-state';
+import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { notesOf, risksOf } from '../../drain/check.js';
 import { longestGrace } from '../../drain/force.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain, staysBecause } from '../../drain/pods.js';
 import { hasShownLife } from '../../node/heartbeats.js';
-import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { taintWaitEnd } from '../../node/taints.js';
 import { advice, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';

@@ -1,10 +1,9 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
 import { holdsSlot, transitionFor } from '@gardener-inplace/node-state';
-import { isOrderOfOthers, poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
+import { isOrderOfOthers, isUpdatedByGardenlet, poolNamedIn, readMarks } from '@gardener-inplace/node-state/internal';
 import { closedBy } from '../../node/closed.js';
 import { claimTime } from '../../node/history.js';
-import { isUpdatedByGardenlet } from '../../node/other-programs.js';
 import { annotateNode, type Write } from '../../objects/write.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';

@@ -1,9 +1,10 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
+import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { drainFacts, risksOf } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
-import { conductedSince, isUpdatedByGardenlet, readyMarkSince } from '../../node/other-programs.js';
+import { conductedSince, readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
 import { startingTaint } from '../../node/taints.js';

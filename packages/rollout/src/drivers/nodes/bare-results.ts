@@ -2,8 +2,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { formatAttempt } from '@gardener-inplace/node-state/agent';
-import { isReadyMarkCurrent, isRunOver, timeoutMessage } from '@gardener-inplace/node-state/internal';
-import { hasOpenAttempt } from '../../node/history.js';
+import { hasOpenAttempt, isReadyMarkCurrent, isRunOver, timeoutMessage } from '@gardener-inplace/node-state/internal';
 import { isoTime, timeOf } from '../../objects/time.js';
 import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';

@@ -1,11 +1,10 @@
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isMoment } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-state';
-import { decodeNode, isAtWork, list, object, poolAnnotation, readMarks, text } from '@gardener-inplace/node-state/internal';
+import { decodeNode, hasOpenAttempt, isAtWork, isUpdatedByGardenlet, list, object, poolAnnotation, readMarks, text } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
-import { hasOpenAttempt, isHalfUpdated } from '../../node/history.js';
-import { isUpdatedByGardenlet } from '../../node/other-programs.js';
+import { isHalfUpdated } from '../../node/history.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { outageOf, startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';

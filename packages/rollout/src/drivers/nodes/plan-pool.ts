@@ -1,8 +1,7 @@
 import { type InPlacePool, type InPlacePoolStatus, marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { parseTarget, poolNamedIn } from '@gardener-inplace/node-state/internal';
-import { hasOpenAttempt } from '../../node/history.js';
+import { hasOpenAttempt, parseTarget, poolNamedIn } from '@gardener-inplace/node-state/internal';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { blocked, needsPerson } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';

@@ -3,18 +3,8 @@ import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
-import {
-  decodeNode,
-  parseTarget,
-  poolAnnotation,
-  poolId,
-  poolNamedIn,
-  readableNode,
-  readMarks,
-  revisionOf,
-} from '@gardener-inplace/node-state/internal';
+import { decodeNode, hasOpenAttempt, parseTarget, poolAnnotation, poolId, poolNamedIn, readableNode, readMarks, revisionOf } from '@gardener-inplace/node-state/internal';
 import { stageOfSoak } from '../../core/proof/state.js';
-import { hasOpenAttempt } from '../../node/history.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';

@@ -2,20 +2,12 @@
 import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
 import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
-import {
-  decodeNode,
-  formatTarget,
-  isRequestTarget,
-  parseRequestTarget,
-  parseTarget,
-  readMarks,
-  withoutConflicts,
-} from '@gardener-inplace/node-state/internal';
+import { decodeNode, formatTarget, hasOpenAttempt, isRequestTarget, parseRequestTarget, parseTarget, readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';
 import { agentProblemsOf } from '../../node/agent-problems.js';
-import { hasOpenAttempt, successTime } from '../../node/history.js';
+import { successTime } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, listed, nameOf, own } from '../../objects/helpers.js';

@@ -3,15 +3,7 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
-import {
-  decodeNode,
-  formatRequestTarget,
-  formatTarget,
-  isRequestTarget,
-  parseRequestTarget,
-  parseTarget,
-  requestOn,
-} from '@gardener-inplace/node-state/internal';
+import { decodeNode, formatRequestTarget, formatTarget, hasOpenAttempt, isRequestTarget, parseRequestTarget, parseTarget, requestOn } from '@gardener-inplace/node-state/internal';
 import type { NodeFacts } from '../../core/node.js';
 import { verdictsAmong } from '../../core/observe/failed-workloads.js';
 import { stageOfSoak, wereCanariesTried } from '../../core/proof/state.js';
@@ -19,7 +11,6 @@ import type { RolloutProgress } from '../../core/record/progress.js';
 import type { SetAsideNodes } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';
 import type { PoolWarning } from '../../core/status/report.js';
-import { hasOpenAttempt } from '../../node/history.js';
 import { listed, nameOf, own } from '../../objects/helpers.js';
 import { type Answer, oldAgentOn, patchesAhead } from './reports.js';
 import type { NodesPlan } from './types.js';
