@@ -70,6 +70,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding' | 'statedVersion' | 'statesTarget'
 > {
   readonly limit: Budget;
+  /** How often the hosts of a standing pool ask whether they need the update, in milliseconds. */
+  readonly askingInterval?: number | undefined;
   /** Why the objects of the pool cannot be trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
   /** What has to come before any further update. */
@@ -219,6 +221,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isCounted?: ((node: Node) => boolean) | undefined;
   /** Whether a gate for single nodes keeps a waiting node back. Default: none does. */
   readonly isBlocked?: ((node: Node) => boolean) | undefined;
+  /** Why a waiting node should not be the canary yet. A forecast leaves it out. */
+  readonly notYetCanary?: ((node: RolloutNode) => Blocker | undefined) | undefined;
   /** What the previous call returned. */
   readonly progress?: RolloutProgress | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */

@@ -11,6 +11,7 @@ import { controllerOf, listed, memoized } from '../../objects/helpers.js';
 import { isoTime, minute, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
+import { waitingSince } from './order.js';
 import { setbackBlocker, unplacedClause } from './setbacks.js';
 
 export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
@@ -128,6 +129,23 @@ export function mayTry(rollout: RolloutContext): boolean {
     usedByUpdates(rollout, each)?.until !== undefined;
   const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
   return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));
+}
+
+/** An agent needs a moment for its question and its report. */
+const answerMilliseconds = 30_000;
+
+/** Hosts ask at different times. So a node that is to go last is not the canary until each of the others has had its turn to ask. */
+export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const { driver, nodes, now } = rollout;
+  if (driver.askingInterval === undefined || each.isOnRequest === true) return undefined;
+  const [time, longest] = [Date.parse(now), driver.askingInterval + answerMilliseconds];
+  const end = (waitingSince(each.node) ?? 0) + longest;
+  // A time in the future is from a wrong clock.
+  const last = time < end && end <= time + longest ? goesLast(rollout, each) : undefined;
+  const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean => phase === 'Idle' && isOfThisRollout !== true;
+  if (last === undefined || !nodes.some(mayAsk)) return undefined;
+  const until = isoTime(end);
+  return blocked('BUDGET_IN_USE', `${last.cause}, and the other hosts have until ${shownTime(until)} to ask`, { ...last, until });
 }
 
 /** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */

@@ -11,7 +11,7 @@ import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { Starts } from '../outcome.js';
 import type { NodeGroup, Pool, RolloutContext, StartInput } from '../types.js';
-import { budgetBlocker, fitting } from './budgets.js';
+import { awaitsOtherHosts, budgetBlocker, fitting } from './budgets.js';
 import { closedNames } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
 import { poolBlocker } from './gates.js';
@@ -79,6 +79,7 @@ export function startsOf(rollout: RolloutContext): Starts {
       chosen.length === 0 ? undefined : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
     isCounted: counted.size === 0 ? undefined : (node: Node) => counted.has(node),
+    notYetCanary: (each: RolloutNode) => awaitsOtherHosts(rollout, each),
     members: rollout.nodes,
     canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
     heartbeats,

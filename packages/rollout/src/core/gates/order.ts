@@ -20,7 +20,8 @@ interface Candidate {
 const isSelected = (node: Node): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
 const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 
-const waitingSince = ({ metadata }: Node): number | undefined => Date.parse(metadata?.annotations?.[marks.waitingSince] ?? '') || undefined;
+export const waitingSince = ({ metadata }: Node): number | undefined =>
+  Date.parse(metadata?.annotations?.[marks.waitingSince] ?? '') || undefined;
 /** Hosts that ask within this time have asked together, and go in the policy's order. */
 const together = 2 * minute;
 

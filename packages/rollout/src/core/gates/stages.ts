@@ -6,7 +6,7 @@ import { isReady, nameOf } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { missingCanaries, needsSuccessor } from '../proof/canaries.js';
+import { isCanaryNext, missingCanaries, needsSuccessor } from '../proof/canaries.js';
 import { dueRetrial, dueTrial, movesHarmedPods } from '../proof/trial.js';
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -33,6 +33,7 @@ export const stages: readonly Stage[] = [
   repairs,
   counted,
   retrial,
+  canary,
   trial,
   turns,
   zones,
@@ -106,6 +107,13 @@ function retrial({ nodes, free, room }: Queue, seen: Observation) {
   if (isTrial === undefined || blockerFor('retrial', seen) !== undefined) return {};
   const found = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
   return found.length === 0 ? {} : { only: found, room: 1, isRetrial: true };
+}
+
+/** A node that an earlier update has harmed does not wait for a better canary. */
+function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: StartContext) {
+  if (notYetCanary === undefined || queue.room <= 0 || queue.only.length > 0 || !isCanaryNext(seen)) return {};
+  const gate = (name: string) => (seen.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!));
+  return sift(queue, (node) => gate(nameOf(node)) as BlockerOfPolicy | undefined);
 }
 
 /** A node whose pods can try the canary goes first, and alone. */
