@@ -24,6 +24,8 @@ export interface NodeFacts {
   /** Undefined while the driver is not ready for updates to it. */
   readonly target: string | undefined;
   readonly isUpdated: boolean;
+  /** It has become up to date by other means. A claimed node is not `isUpdated` before its agent's success, so this is a fact of its own. */
+  readonly needsNoUpdate?: boolean;
   readonly selection: Selector;
   /** It does not become a candidate. */
   readonly isPaused: boolean;

@@ -6,7 +6,7 @@ import { shownTime, timestamp } from '../objects/time.js';
 
 /**
  * Node annotation, set by you. Leaves the node out of rollouts, as `kubectl inplace hold` does. The value is JSON with an optional `until`
- * (RFC 3339) and `reason`. Any other value holds the node until you release it.
+ * (RFC 3339), `reason` and `cancelDrain` (a boolean). Any other value holds the node until you release it.
  */
 export const holdAnnotation = 'inplace.gardener.cloud/hold';
 
@@ -18,6 +18,8 @@ export interface Hold {
   readonly until?: string;
   /** Shown wherever the hold is, up to 500 characters. */
   readonly reason?: string;
+  /** Also cancels a running drain, unless the update has been ordered or has begun before, or Gardener drains the node. Default: false. */
+  readonly cancelDrain?: boolean;
 }
 
 /**
@@ -37,12 +39,13 @@ export function holdOf(node: Input<Node>, now: string | Date): Hold | undefined 
 
 function parseHold(text: string): Hold | undefined {
   try {
-    const { until, reason } = JSON.parse(text) as Record<string, unknown>;
+    const { until, reason, cancelDrain } = JSON.parse(text) as Record<string, unknown>;
     const end = typeof until === 'string' ? timeOf(until) : undefined;
     if (until !== undefined && end === undefined) return undefined;
     return {
       ...(end !== undefined && { until: timestamp(end) }),
       ...(typeof reason === 'string' && { reason: reason.slice(0, longestReason) }),
+      ...(cancelDrain === true && { cancelDrain }),
     };
   } catch {
     return undefined;
@@ -58,11 +61,18 @@ export function holdPatch(hold: Input<Hold> | undefined): {
   readonly metadata: { readonly annotations: Readonly<Record<string, string | null>> };
 } {
   const until = hold?.until === undefined ? undefined : timestamp(requireTime(hold.until, 'holdPatch: until'));
-  return { metadata: { annotations: { [holdAnnotation]: hold === undefined ? null : JSON.stringify({ until, reason: hold.reason }) } } };
+  const text = hold === undefined ? null : JSON.stringify({ until, reason: hold.reason, cancelDrain: hold.cancelDrain || undefined });
+  return { metadata: { annotations: { [holdAnnotation]: text } } };
 }
 
+/** Most nodes have no hold, and `holdOf` checks its arguments. */
+const holdOn = (node: Node, now: string): Hold | undefined =>
+  node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
+
+export const cancelsDrain = (node: Node, now: string): boolean => holdOn(node, now)?.cancelDrain === true;
+
 export function holdBlocker(node: Node, now: string): Blocker<'HELD'> | undefined {
-  const hold = node.metadata?.annotations?.[holdAnnotation] === undefined ? undefined : holdOf(node, now);
+  const hold = holdOn(node, now);
   if (hold === undefined) return undefined;
   const { until, reason } = hold;
   const cause = `held until ${until === undefined ? 'it is released' : shownTime(until)}${reason ? ` (${reason})` : ''}`;

@@ -57,6 +57,10 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
   if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? ''))
     return { state: 'updating', isUntouched: isUntouched(each), isReturning: phase === 'Succeeded' && !isFitForRelease(pool, each) };
   if (!each.isUpdated) return { state: each.isLeaving ? 'leaving' : 'waiting' };
+  // It was given back, and has the version by other means. The record must see it wait, or it would count as a canary or as a success.
+  const isGivenBack =
+    phase === 'Candidate' && pool.record?.progress?.tracked?.some((track) => track.name === name && track.state === 'updating');
+  if (isGivenBack === true) return { state: 'waiting' };
   const isRunning = pool.record?.progress?.running.some((entry) => entry.name === name) === true;
   if (isRunning && startingTaint(node) !== undefined) return { state: 'updating', isReturning: true };
   const times = isRunning ? lastUpdateTimes(found) : undefined;

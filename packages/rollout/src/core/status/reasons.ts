@@ -14,7 +14,7 @@ import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-pl
 import type { RolloutNode } from '../node.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/kept-slots.js';
-import { awaitedTrial } from '../steps/call-off.js';
+import { awaitedTrial, whyUnwanted } from '../steps/call-off.js';
 import { blamedPod, type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 import { allAwaitTheirTurn, inTurn } from './budget-turns.js';
@@ -80,6 +80,8 @@ export const waitReason = (blocker: Blocker): Blocker =>
 export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
   const drain = drainOf(rollout, each);
   if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
+  const unwanted = whyUnwanted(rollout, each);
+  if (unwanted !== undefined) return blocked('DRAIN', `${unwanted}, so it is uncordoned next`);
   const { plan, deadline, loadBalancers } = drain;
   if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
   if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;

@@ -1,4 +1,6 @@
-// Applies `DrainOrders` to one node.
+// When a running drain is called off, and when a drained node has to wait.
+import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
+import { cancelsDrain } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { mayBeCalledOff, type RolloutNode } from '../node.js';
 import { retrialNode, runningTrial } from '../proof/state.js';
@@ -7,8 +9,19 @@ import { drainOf } from './drain.js';
 
 const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean => retrialNode(record?.progress) === name;
 
+/** Why a drain has lost its purpose. That also holds for a node that a person has selected, but not for one that may be half updated. */
+export function whyUnwanted({ now }: RolloutContext, each: RolloutNode): string | undefined {
+  if (hasOpenAttempt(each.marks)) return undefined;
+  if (cancelsDrain(each.node, now)) return 'a hold has canceled its drain';
+  return each.needsNoUpdate === true ? 'it has become up to date during its drain' : undefined;
+}
+
 /** Why a drain is called off. */
-export function whyCalledOff(rollout: RolloutContext, each: RolloutNode): string | undefined {
+export const whyCalledOff = (rollout: RolloutContext, each: RolloutNode): string | undefined =>
+  whyUnwanted(rollout, each) ?? whyTooRisky(rollout, each);
+
+/** Applies `DrainOrders` to one node. */
+function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undefined {
   if (!mayBeCalledOff(each)) return undefined;
   const { harm, fixes, retrial } = rollout.starts().drains;
   if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : harm;

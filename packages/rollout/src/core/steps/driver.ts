@@ -1,6 +1,12 @@
 // What the steps of an update ask of a driver, and how they write to a node.
 import { type Claim, type Effect, type NodeEvent, transitionFor } from '@gardener-inplace/node-state';
-import { encodeEffects, isDrainedByMachineController, nodePatch, type Obstacle, type TaintEffect } from '@gardener-inplace/node-state/internal';
+import {
+  encodeEffects,
+  isDrainedByMachineController,
+  nodePatch,
+  type Obstacle,
+  type TaintEffect,
+} from '@gardener-inplace/node-state/internal';
 import type { Blocker } from '../../objects/blocker.js';
 import { decide, type Decision, type DecisionKind, type Write } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';

@@ -17,28 +17,28 @@ import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } 
 export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.isGoing) return undefined;
-    if (each.phase === 'Draining') return harmTo(rollout, each) === undefined ? drain(rollout, each) : undefined;
+    if (each.phase === 'Draining') return whyStopped(rollout, each) === undefined ? drain(rollout, each) : undefined;
     if (each.phase === 'Updating' && rebootRequest(each) !== undefined) return answerReboot(rollout, each);
     if (each.phase === 'Ready' || each.phase === 'Updating') return watchDeadline(rollout, each);
     if (each.phase === 'Failed') return acceptFailure(rollout, each) ?? answerReboot(rollout, each);
     return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
   });
 
-const harmTo = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
+const whyStopped = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
   each.marks.claim === undefined || isDrainedElsewhere(rollout, each) ? undefined : whyCalledOff(rollout, each);
 
-/** Gives back the nodes whose pods do not leave, or that must not get the version: a cordon for nothing only costs capacity. */
+/** Gives back the nodes whose pods do not leave, or whose drain is called off: a cordon for nothing only costs capacity. */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
     const { why, then } = transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
-    const harm = harmTo(rollout, each);
+    const cause = whyStopped(rollout, each);
     const untouched = then.filter((effect) => effect !== 'remember refusal');
-    if (harm)
+    if (cause)
       return decide(
         'give-up',
         `Node/${each.name}`,
-        `${harm}; the node is uncordoned without an update`,
+        `${cause}; the node is uncordoned without an update`,
         markNode(rollout, each, untouched),
       );
     const { plan, setback } = drainOf(rollout, each) ?? {};

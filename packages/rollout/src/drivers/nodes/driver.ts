@@ -1,9 +1,20 @@
 import { isRecord, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isMoment } from '@gardener-inplace/api/helpers';
 import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-state';
-import { decodeNode, hasOpenAttempt, isAtWork, isUpdatedByGardenlet, list, object, poolAnnotation, readMarks, text } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  hasOpenAttempt,
+  isAtWork,
+  isUpdatedByGardenlet,
+  list,
+  object,
+  poolAnnotation,
+  readMarks,
+  text,
+} from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
+import { podsToDrain } from '../../drain/pods.js';
 import { isHalfUpdated } from '../../node/history.js';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { outageOf, startingTaint, whyBeingRemoved } from '../../node/taints.js';
@@ -90,6 +101,8 @@ export interface Overlay {
   readonly lost: readonly string[];
   /** Whether a node outside the pool has its claim. */
   readonly hasClaimed: (node: Node) => boolean;
+  /** Whether a node has the claim of a pool that does not know it. */
+  readonly isUnbacked: (node: Node) => boolean;
   /** The records of the other pools, and the nodes that may be away by one that cannot be read. */
   readonly otherRecords: readonly string[];
   readonly awayElsewhere: readonly string[];
@@ -118,10 +131,11 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
   const slots = new Map(slotsOf(record, (name) => byName.get(name), [...states.filter(({ phase }) => holdsSlot(phase)), ...left]));
   for (const name of overlay?.lost ?? []) slots.delete(name);
+  const podsOn = indexPods(pods);
   const nodes = states
-    .map((state) => rolloutNodeOf(state, slots, options))
+    .map((state) => rolloutNodeOf(state, { slots, podsOn }, options))
     .map((each) => withUpdateState({ slots, record }, overlay?.node(each) ?? each));
-  const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase)).map(nameOf);
+  const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase) && overlay?.isUnbacked(node) !== true).map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
   const elsewhere = { awayElsewhere, otherRecords: overlay?.otherRecords, otherNodes: snapshot.otherNodes && [] };
   const pool: Pool = {
@@ -135,7 +149,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
     slots,
     setAside,
     cluster: { nodes: [...byName.values()], pods, budgets, volumes, ...elsewhere, ...facts },
-    podsOn: indexPods(pods),
+    podsOn,
     ...overlay?.pool,
   };
   const driver: UpdateDriver = {
@@ -177,7 +191,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   const leftWaiting = others.flatMap((node) => (isOurCandidate(overlay?.pool.id ?? record?.id, node) ? { node, ...decodeNode(node) } : []));
   // The agents of an InPlacePool name their target, and `isUpdated` knows more than a label.
   const takesBareSuccess = overlay === undefined && options.isUpdated === undefined;
-  return { rollout: createRollout(pool, driver, policy, now), record, takesBareSuccess, left: [...left, ...leftWaiting] };
+  return { rollout: createRollout(pool, driver, policy, now), record, takesBareSuccess, left: [...left, ...leftWaiting], leftWaiting };
 }
 
 export type NodesRollout = ReturnType<typeof rolloutOfNodes>;
@@ -201,7 +215,7 @@ const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.an
 
 function rolloutNodeOf(
   { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
-  slots: Pool['slots'],
+  { slots, podsOn }: Pick<Pool, 'slots' | 'podsOn'>,
   options: NodesOptions,
 ): NodeFacts {
   const name = nameOf(node);
@@ -212,6 +226,8 @@ function rolloutNodeOf(
   // Once a node is claimed for the target, only its agent's success can end the update.
   const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
   const isInterrupted = phase === 'Draining' && hasOpenAttempt(found);
+  // An empty node has nothing to lose, and may be the retry of an agent that records no attempt.
+  const isEvicting = phase === 'Draining' && options.isUpdated !== undefined && podsToDrain(podsOn(name), found.claim?.since).length > 0;
   return {
     name,
     node,
@@ -219,6 +235,7 @@ function rolloutNodeOf(
     phase,
     target,
     isUpdated: !hasToReport && !isInterrupted && (callerAnswer(node, options) ?? isNoted),
+    needsNoUpdate: isEvicting && callerAnswer(node, options) === true,
     selection: isManual(options) ? 'by-person' : 'ours',
     isOverdue: false,
     isPaused: false,

@@ -1,16 +1,19 @@
 import { type InPlacePool, type InPlacePoolStatus, marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
-import { hasOpenAttempt, parseTarget, poolNamedIn } from '@gardener-inplace/node-state/internal';
+import { decodeNode, hasOpenAttempt, isAtWork, parseTarget, poolNamedIn } from '@gardener-inplace/node-state/internal';
+import { isHalfUpdated } from '../../node/history.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { blocked, needsPerson } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { compatible } from '../../core/create.js';
+import type { RolloutNode } from '../../core/node.js';
 import type { Call } from '../../core/record/calls.js';
 import { needsSlot } from '../../core/observe/nodes.js';
 import { budgetWith } from '../../core/status/report.js';
 import { poolVersions } from '../../core/status/versions.js';
+import { whyUnwanted } from '../../core/steps/call-off.js';
 import { giveBack } from '../../core/steps/release.js';
 import type { Selection } from '../../core/steps/select.js';
 import { conditionsOf, wasComplete } from './conditions.js';
@@ -44,7 +47,9 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const { rollout, unknown } = found;
   const { pool } = snapshot;
   const generation = pool.metadata?.generation ?? 0;
-  const summary = summaryOf(rollout, found.left, {
+  // No record names the candidates, so any node could pose as one that has left. They are given back, but nothing waits for that.
+  const awaited = found.left.filter((each) => !found.leftWaiting.includes(each));
+  const summary = summaryOf(rollout, awaited, {
     doubtAbout(each) {
       const { name, phase, target } = each;
       if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
@@ -71,7 +76,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   });
   const usable =
     rollout.driver.unreadable === undefined
-      ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found)]
+      ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found), ...cleanUps(found)]
       : [];
   const untilNextChange = Date.parse(rollout.starts().requeueAt ?? '') - Date.parse(now) || Infinity;
   return {
@@ -141,6 +146,13 @@ const callOffs = ({ rollout, revision, refusalOf, unknown, pauseOf, requests }: 
     return refusal && giveBack(rollout, node, refusal.cause);
   });
 
+/** A stranger may be a node that left while the record was lost. One that may be half updated stays cordoned for a person. */
+const cleanUps = ({ rollout, strangers }: PoolRollout): readonly Decision[] =>
+  decideEach(strangers, (node) => {
+    const state = decodeNode(node);
+    return isAtWork(state) || isHalfUpdated(state) ? undefined : giveBack(rollout, node, 'the node is not in the pool');
+  });
+
 function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress }: Selection) {
   if (sharing === undefined || rollout.isPaused || grants.length > 0) return undefined;
   // The turn that has come lasts for the calls that go before a start, unless one fails.
@@ -183,7 +195,9 @@ function withoutEarlySteps(found: PoolRollout, { grants }: Selection, decisions:
   };
   const early = grants.filter(isEarly);
   const isForeign = ({ kind, subject }: Decision): boolean => kind !== 'record' && foreign.has(subject.slice('Node/'.length));
-  const silent = rollout.nodes.flatMap(({ name, node, phase }) => (phase === 'Draining' && unheardSince(node) ? `Node/${name}` : []));
+  const awaitsAgent = (each: RolloutNode): boolean =>
+    each.phase === 'Draining' && unheardSince(each.node) !== undefined && whyUnwanted(rollout, each) === undefined;
+  const silent = rollout.nodes.filter(awaitsAgent).map(({ name }) => `Node/${name}`);
   const isDrain = ({ kind, subject }: Decision): boolean => ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);
   return decisions.filter((each) => !isDrain(each) && !isForeign(each) && !early.some((grant) => grant.writes === each.writes));
 }

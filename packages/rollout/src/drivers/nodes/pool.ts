@@ -1,14 +1,25 @@
 // An InPlacePool as a rollout of the driver for nodes without Machines.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
-import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
+import { annotationsOf, isControlPlaneNode, readDuration, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { poolView } from '@gardener-inplace/node-state/agent';
-import { decodeNode, hasOpenAttempt, parseTarget, poolAnnotation, poolId, poolNamedIn, readableNode, readMarks, revisionOf } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  hasOpenAttempt,
+  parseTarget,
+  poolAnnotation,
+  poolId,
+  poolNamedIn,
+  readableNode,
+  readMarks,
+  revisionOf,
+} from '@gardener-inplace/node-state/internal';
 import { stageOfSoak } from '../../core/proof/state.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import { reasons, recordUnreadable } from '../../objects/reasons.js';
+import { minute } from '../../objects/time.js';
 import { checkPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
@@ -34,11 +45,13 @@ import {
   targetOf,
 } from './reports.js';
 import { requestsOf } from './requests.js';
-import { isOutOfService, recordOf, setAsideOf, sharingOf } from './sharing.js';
+import { isOutOfService, recordOf, setAsideOf, sharingOf, unbackedClaims } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
 const defaults: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
+
+const defaultInterval = 5 * minute;
 
 /** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
 function readPool({ pool, review }: InPlacePoolSnapshot) {
@@ -106,7 +119,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const soak = stageOfSoak(record?.progress);
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
   const unwell = new Set([...tracks.filter(({ state }) => state === 'worse').map((each) => each.name), ...Object.keys(ill)]);
-  const hasClaimed = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
+  const isUnbacked = unbackedClaims([pool, ...rivals]);
+  const hasOurClaim = (node: Node): boolean => parseTarget(readMarks(node).claim?.target)?.pool === name;
+  const hasClaimed = (node: Node): boolean => hasOurClaim(node) && !isUnbacked(node);
   const sharing = sharingOf(pool, rivals, all, selected, now);
   const seen = (node: Node): Node => poolView(node, name).node;
   const wanted = { revision, kubernetesVersion: pool.spec.kubernetesVersion, since: askedSince(pool, now) };
@@ -219,6 +234,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       ...(isSuspected(each.name) && { isLent: true }),
       ...(isOutOfService(useOf(each.name)) && { isLent: true, isAvailable: false, isWorking: false }),
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? (requested.target ?? target) : undefined,
+      needsNoUpdate: answer === 'up-to-date' && !requests.valid.has(each.name),
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
       isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),
@@ -240,6 +256,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policy === undefined ? invalid : undefined,
         staging: { checksum: revision },
         isStanding: true,
+        askingInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
         statedVersion: [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
         statesTarget: Boolean(pool.spec.target),
         statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),
@@ -258,6 +275,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       node: asReported,
       lost: usedAs('claimed', 'failed'),
       hasClaimed,
+      isUnbacked,
       otherRecords: rivals.flatMap(({ status }) => status?.record ?? []),
       awayElsewhere: [...rivals.flatMap((each) => possiblyAway(each, all)), ...usedAs('claimed')],
     },
@@ -269,6 +287,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     policy,
     invalid,
     leftAlone: [...leftAlone],
+    /** Nodes with our claim that the pool knows nothing of. */
+    strangers: all.filter((node) => isUnbacked(node) && hasOurClaim(node)),
     requests,
     onlyRequests,
     sharing,

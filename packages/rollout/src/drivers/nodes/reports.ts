@@ -2,7 +2,16 @@
 import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
 import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
-import { decodeNode, formatTarget, hasOpenAttempt, isRequestTarget, parseRequestTarget, parseTarget, readMarks, withoutConflicts } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  formatTarget,
+  hasOpenAttempt,
+  isRequestTarget,
+  parseRequestTarget,
+  parseTarget,
+  readMarks,
+  withoutConflicts,
+} from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';

@@ -3,7 +3,16 @@
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
-import { decodeNode, formatRequestTarget, formatTarget, hasOpenAttempt, isRequestTarget, parseRequestTarget, parseTarget, requestOn } from '@gardener-inplace/node-state/internal';
+import {
+  decodeNode,
+  formatRequestTarget,
+  formatTarget,
+  hasOpenAttempt,
+  isRequestTarget,
+  parseRequestTarget,
+  parseTarget,
+  requestOn,
+} from '@gardener-inplace/node-state/internal';
 import type { NodeFacts } from '../../core/node.js';
 import { verdictsAmong } from '../../core/observe/failed-workloads.js';
 import { stageOfSoak, wereCanariesTried } from '../../core/proof/state.js';
@@ -48,6 +57,8 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
   return {
     /** The nodes that are outdated only because of a request. */
     due,
+    /** The nodes whose request the agent would serve in its next run. */
+    valid,
     /** Why a node that was claimed for a request is given back. A version must not get past the canaries under such a claim. */
     whyCalledOff({ name, phase, marks: found }: NodeFacts): string | undefined {
       if (!isRequestTarget(found.claim?.target) || hasOpenAttempt(found)) return undefined;

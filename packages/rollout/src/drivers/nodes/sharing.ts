@@ -8,7 +8,7 @@ import { decodeNode, poolNamedIn, readMarks, stagingOf } from '@gardener-inplace
 import { verdictsAmong } from '../../core/observe/failed-workloads.js';
 import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { findCondition, isReady, lazy, listed, nameOf, own } from '../../objects/helpers.js';
+import { findCondition, isReady, lazy, listed, memoized, nameOf, own } from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitOfPolicy } from '../../core/gates/limit.js';
@@ -26,6 +26,23 @@ export function isNodeOf(pool: InPlacePool, progress: Partial<RolloutProgress> |
   if (isNamesake(progress, node)) return false;
   const isTracked = progress?.tracked?.some(({ name }) => name === nameOf(node)) === true;
   return isTracked || own(progress?.ill, nameOf(node)) !== undefined;
+}
+
+/**
+ * Returns a function that says whether a node has the claim of an InPlacePool that neither selects it nor has it in its record. A node
+ * writes its own marks, so such a claim proves nothing.
+ */
+export function unbackedClaims(pools: readonly InPlacePool[]): (node: Node) => boolean {
+  const recordedBy = memoized((pool: InPlacePool): ReadonlySet<string> => {
+    const { selected = {}, progress } = recordOf(pool) ?? {};
+    return new Set([...Object.keys(selected), ...(progress?.tracked ?? []).map(({ name }) => name)]);
+  });
+  return (node) => {
+    const claimant = poolNamedIn(annotationsOf(node)[marks.target]);
+    if (claimant === undefined) return false;
+    const pool = pools.find((each) => nameOf(each) === claimant);
+    return pool === undefined || !(selectsNode(pool, node) || recordedBy(pool).has(nameOf(node)));
+  };
 }
 
 export function setAsideOf(pool: InPlacePool, nodes: readonly Node[]): ReadonlyMap<string, StoredSetAside> {

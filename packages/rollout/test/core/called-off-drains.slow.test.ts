@@ -1,0 +1,155 @@
+// A person calls off a drain, or the drain loses its purpose.
+import { marks } from '@gardener-inplace/api';
+import { decodeNode } from '@gardener-inplace/node-state';
+import { describe, expect, it } from '@jest/globals';
+import { type Hold, holdPatch, planNodes, type PoolPolicy } from '../../src/index.js';
+import { type Kind, kinds } from '../stories/kinds.js';
+import { Plain } from '../stories/plain-pools.js';
+import { first, podOf, type Rollout, second, third } from '../stories/world.js';
+import { Caller, url } from './calls/caller.js';
+
+/** The drain of the first node stands still, because a webhook refuses to let its pod go. */
+function stuck<Pool extends Rollout>(pool: Pool): Pool {
+  pool.pods = [podOf('ReplicaSet', 'shop', first)];
+  pool.refusal = () => 'no';
+  pool.evictions = {};
+  pool.after(0);
+  expect(pool.state()).toBe('away 1');
+  return pool;
+}
+
+const stuckPool = (kind: Kind, policy: PoolPolicy = {}): Rollout => stuck(kinds[kind](policy, 3));
+
+const hold = (pool: Rollout, given: Hold | undefined, name = first): Rollout => pool.change(name, holdPatch(given));
+const isCordoned = (pool: Rollout): boolean => pool.node(first).spec?.unschedulable === true;
+
+const forced = { drainTimeout: '20m', onDrainTimeout: 'force' } as const;
+const claiming = ['Machines', 'manual Machines', 'planNodes', 'InPlacePool', 'manual InPlacePool'] as const;
+
+describe.each([...claiming, 'conductor'] as const)('%s', (kind) => {
+  it('gives the node back, deletes no pod, updates the others, and the node after its release', () => {
+    const pool = hold(stuckPool(kind, forced), { cancelDrain: true });
+    pool.after(0);
+    expect(isCordoned(pool)).toBe(false);
+    pool.update(second);
+    pool.update(third);
+    pool.run(30);
+    expect([pool.state(), pool.pods.length, pool.report().poolStatus.state]).toEqual(['', 1, 'held']);
+
+    pool.refusal = () => undefined;
+    hold(pool, undefined).update(first);
+    pool.after(10);
+    expect([pool.started, pool.report().isComplete]).toEqual([[first, second, third, first], true]);
+  });
+});
+
+describe.each(claiming)('%s', (kind) => {
+  it.each<[string, Hold]>([
+    ['a plain hold', {}],
+    ['a hold that has expired', { cancelDrain: true, until: '2026-11-30T11:00:00Z' }],
+  ])('goes on under %s', (_, given) => {
+    const pool = hold(stuckPool(kind), given);
+    pool.refusal = () => undefined;
+    pool.after(2);
+    expect(pool.drained()).toEqual([first]);
+  });
+
+  it('does not take back an order', () => {
+    const pool = kinds[kind]({}, 3);
+    pool.after(0);
+    hold(pool, { cancelDrain: true }).after(0);
+    expect(pool.drained()).toEqual([first]);
+  });
+
+  it('keeps a node that may be half updated', () => {
+    const pool = kinds[kind]({}, 3);
+    pool.after(0);
+    pool.fail(first).after(1);
+    hold(pool.retry(first), { cancelDrain: true }).after(1);
+    expect([isCordoned(pool), pool.drained()]).toEqual([true, [first]]);
+  });
+
+  it('says that the node is about to come back', () => {
+    expect(hold(stuckPool(kind), { cancelDrain: true }).said()).toContain('a hold has canceled its drain, so it is uncordoned next');
+  });
+});
+
+it.each(['Machines', 'planNodes', 'InPlacePool'] as const)('%s: a pause does not keep the node', (kind) => {
+  const pool = hold(stuckPool(kind).pause(true), { cancelDrain: true });
+  expect(pool.stateAfter(0)).toBe('');
+});
+
+it("takes back a person's selection, so that a release starts no drain", () => {
+  const pool = stuckPool('manual InPlacePool');
+  pool.isAttended = false;
+  hold(pool, { cancelDrain: true }).after(0);
+  hold(pool, undefined).after(0);
+  expect(decodeNode(pool.node(first)).phase).toBe('Candidate');
+});
+
+it('does not wait for an agent that has not answered its claim', () => {
+  const pool = stuckPool('InPlacePool');
+  pool.silent.add(first);
+  const report = JSON.parse(pool.node(first).metadata!.annotations![marks.hostReport]!) as object;
+  pool.change(first, { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, heard: '' }) } } }).after(0);
+  expect(pool.said()).toContain('until the agent has answered');
+  hold(pool, { cancelDrain: true }).after(0);
+  expect(isCordoned(pool)).toBe(false);
+});
+
+describe('a draining host that has become up to date', () => {
+  const rebootByHand = (pool: Rollout): Rollout => (pool.updated.add(first), pool);
+
+  it.each(['InPlacePool', 'manual InPlacePool'] as const)('%s: keeps its pod, and the pool completes', (kind) => {
+    const pool = rebootByHand(stuckPool(kind, forced));
+    pool.after(0);
+    expect([isCordoned(pool), decodeNode(pool.node(first)).phase]).toEqual([false, 'Idle']);
+    pool.update(second);
+    pool.update(third);
+    expect([pool.run(30).pods.length, pool.report().isComplete]).toEqual([1, true]);
+  });
+
+  it('is no canary: the next node goes alone, and soaks', () => {
+    const pool = rebootByHand(stuckPool('InPlacePool', { canary: 1, soak: '1h', maxUnavailable: 2 }));
+    expect(pool.stateAfter(0)).toBe('away 2');
+    pool.update(second);
+    expect([pool.stateAfter(59), pool.stateAfter(1)]).toEqual(['', 'away 3']);
+  });
+
+  it('counts as canceled for the hooks', () => {
+    const pool = kinds.InPlacePool({ hooks: [{ name: 'noout', url }] }, 1);
+    const caller = new Caller(pool);
+    rebootByHand(stuck(pool)).after(0);
+    expect(caller.hooks).toEqual([`noout before ${first} 0`, `noout cancelled ${first} 0`]);
+  });
+
+  it('stays if an attempt is open', () => {
+    const pool = kinds.InPlacePool({}, 3);
+    pool.after(0);
+    pool.fail(first).after(1);
+    rebootByHand(pool.retry(first)).after(1);
+    expect(pool.drained()).toEqual([first]);
+  });
+
+  it('stays if it has a request', () => {
+    const pool = stuckPool('InPlacePool');
+    pool.silent.add(first);
+    const report = JSON.parse(pool.node(first).metadata!.annotations![marks.hostReport]!) as object;
+    const annotations = {
+      [marks.updateRequest]: 'true',
+      [marks.hostReport]: JSON.stringify({ ...report, onRequest: true, agentLevel: 5 }),
+    };
+    pool.change(first, { metadata: { annotations } }).after(0);
+    expect([isCordoned(pool), pool.started]).toEqual([true, [first]]);
+  });
+
+  it("planNodes: is given back by the caller's isUpdated", () => {
+    class Judged extends Plain {
+      override plan() {
+        return planNodes(this.snapshot(), this.policy, this.time(), { isUpdated: ({ metadata }) => this.updated.has(metadata!.name!) });
+      }
+    }
+    const pool = rebootByHand(stuck(new Judged(forced, 1)));
+    expect([pool.run(30).state(), pool.pods.length, pool.report().isComplete]).toEqual(['', 1, true]);
+  });
+});
