@@ -284,7 +284,7 @@ importers:
         specifier: workspace:^
         version: link:../node-agent
       '@gardener-inplace/node-state':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../node-state
       '@gardener-inplace/rollout':
         specifier: workspace:^

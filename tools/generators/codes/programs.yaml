@@ -41,7 +41,7 @@
       meaning: '`request` was given a node that no InPlacePool can update on request, or `--undo` came after the end of the drain.'
       fix: Follow the help in the message.
     NOT_SUPPORTED:
-      meaning: The program that runs the pool with `runNodeRollout` does not support this command.
+      meaning: The program that runs the pool with `runNodeRollout` does not support this command, or `hold --cancel-drain` was given a node that Gardener drains.
       fix: Follow the help in the message.
     NOT_CONFIRMED:
       meaning: The command needs your confirmation, and did not get it.
@@ -56,7 +56,7 @@
       meaning: '`set-aside --because accepted` was given a node that is out of service or still needs an update.'
       fix: Use `--because repair` or `--because gone`.
     UPDATE_RUNNING:
-      meaning: '`set-aside` was given a node whose update is still running.'
+      meaning: '`set-aside` was given a node whose update is still running, or `hold --cancel-drain` one whose update has been ordered or has begun before.'
       fix: Wait until the update has finished or failed.
     TOO_MANY_SET_ASIDE:
       meaning: The pool already has the maximum number of nodes set aside.

@@ -59,10 +59,11 @@ export const recovering: CommandGroup = {
       positionals: 'NODE…',
       summary: 'leave nodes out of rollouts for a while',
       about: [
-        'Rollouts skip a held node and continue with the others, until the hold ends or you run release. A hold does not stop an update that has begun. If a node has failed or is gone, use set-aside.',
+        'Rollouts skip a held node and continue with the others, until the hold ends or you run release. A plain hold does not stop a drain that has begun. If a node has failed or is gone, use set-aside.',
+        'With --cancel-drain, a node that is being drained is uncordoned. Evicted pods do not return. The command refuses if the update has been ordered, if the node may be half updated, or if Gardener drains it. All nodes are checked first.',
         "Gardener's machine-controller-manager ignores holds in automatic pools.",
       ],
-      flags: [...cluster, 'until', 'reason', 'dry-run', 'exit-code'],
+      flags: [...cluster, 'until', 'reason', 'cancel-drain', 'dry-run', 'exit-code'],
       example: 'kubectl inplace hold gpu-3 --until 3d --reason "training run"',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/hold.js'),

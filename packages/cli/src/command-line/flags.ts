@@ -101,6 +101,7 @@ export const flags = {
   wait: { type: 'string', value: 'DURATION', about: 'how long to wait for the first candidate (default: 0s)' },
   timeout: { type: 'string', value: 'DURATION', about: 'how long --wait waits, or 0 for no limit (default: 0)' },
   until: { type: 'string', value: 'TIME|DURATION', about: 'end of the hold: RFC 3339, or 8h or 3d (default: until released)' },
+  'cancel-drain': { type: 'boolean', about: 'also cancel a running drain, so that the node is uncordoned without its update' },
   reason: { type: 'string', value: 'TEXT', about: 'a note that is shown with the node' },
   watch: { type: 'boolean', short: 'w', about: 'keep running and show every change' },
   'minutes-per-node': {

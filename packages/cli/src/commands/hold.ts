@@ -5,11 +5,14 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { type Hold, holdPatch } from '@gardener-inplace/rollout';
 import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
+import { getNode } from '../cluster/get-node.js';
 import type { Call } from '../command-line/command.js';
+import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { suggesting } from '../problem/suggestions.js';
 import { nowOf } from '../run-options.js';
+import { readCancelable, writeCancellation } from '../steering/cancel-drain.js';
+import { drainStateOf } from '../steering/drain-state.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { reasonOf } from '../steering/reason.js';
@@ -23,26 +26,61 @@ export async function execute(call: Call): Promise<number> {
   const [names, dryRun] = [nodeNames(call), dryRunOf(call)];
   if (call.flags.failed) return withCluster(call, (cluster) => releaseFailed(call, cluster, names));
   const hold = call.command === 'hold' ? requestedHold(call) : undefined;
+  if (hold?.cancelDrain === true) return withCluster(call, (cluster) => cancelDrains(call, cluster, names, hold));
   const body = holdPatch(hold);
-  const result = hold === undefined ? 'released' : `held until ${hold.until ?? 'it is released'}`;
-  const differs = ({ metadata }: Node): boolean =>
-    Object.entries(body.metadata.annotations).some(([key, value]) => (metadata?.annotations?.[key] ?? null) !== value);
   return withCluster(call, async (cluster) => {
     const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
     const options = { ...cluster.options, dryRun: dryRun === 'server' };
     for (const node of nodes) {
-      const name = node.metadata?.name ?? '';
-      const isSent = differs(node) && dryRun !== 'client';
+      const name = nameOf(node);
+      const isSent = differs(node, hold) && dryRun !== 'client';
       // The server's answer shows whether a selection came first.
       const after = isSent ? await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, options) : node;
-      writeLine(call.stdout, `node/${name} ${differs(node) ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
-      if (hold === undefined && decodeNode(after).phase === 'Failed')
-        writeLine(call.stderr, `warning: node/${name} has failed; retry it, or release it with --failed if its pool is gone`);
-      if (hold !== undefined && !['Idle', 'Candidate'].includes(decodeNode(after).phase))
-        writeLine(call.stderr, `warning: node/${name} is already selected; the hold does not stop an update that has begun`);
+      writeLine(call.stdout, resultLine(call, node, hold));
+      const warning = hold === undefined ? warningOfRelease(after) : warningOfHold(call, after);
+      if (warning !== undefined) writeLine(call.stderr, `warning: node/${name} ${warning}`);
     }
-    return exitCodeFor(call, nodes.some(differs));
+    const isChanged = nodes.some((node) => differs(node, hold));
+    return exitCodeFor(call, isChanged);
   });
+}
+
+const differs = ({ metadata }: Node, hold: Hold | undefined): boolean =>
+  Object.entries(holdPatch(hold).metadata.annotations).some(([key, value]) => (metadata?.annotations?.[key] ?? null) !== value);
+
+function resultLine(call: Call, node: Node, hold: Hold | undefined): string {
+  const result = hold === undefined ? 'released' : `held until ${hold.until ?? 'it is released'}`;
+  return `node/${nameOf(node)} ${differs(node, hold) ? result + dryRunSuffix(dryRunOf(call)) : 'unchanged'}`;
+}
+
+const warningOfRelease = (node: Node): string | undefined =>
+  decodeNode(node).phase === 'Failed' ? 'has failed; retry it, or release it with --failed if its pool is gone' : undefined;
+
+function warningOfHold(call: Call, node: Node): string | undefined {
+  const state = drainStateOf(node);
+  if (state === 'none' || state === 'conducted') return undefined;
+  if (state !== 'ours') return 'is already selected; the hold does not stop an update that has begun';
+  const command = commandsFor(call, '').cancelDrain(nameOf(node));
+  return `is being drained, and a plain hold does not stop an update that has begun; to get the node back, run ${command}`;
+}
+
+async function cancelDrains(call: Call, cluster: Cluster, names: readonly string[], hold: Hold): Promise<number> {
+  const dryRun = dryRunOf(call);
+  const found = await readCancelable(call, cluster, names);
+  for (const each of found) {
+    const name = nameOf(each.node);
+    const isSent = differs(each.node, hold) && dryRun !== 'client';
+    const state = isSent ? await writeCancellation(call, cluster, each, holdPatch(hold), dryRun === 'server') : each.state;
+    writeLine(call.stdout, resultLine(call, each.node, hold));
+    const check = `to see that it has, run ${commandsFor(call).explain(name)}`;
+    const note =
+      state === 'none'
+        ? 'is not being drained'
+        : `is uncordoned once ${state === 'conducted' ? 'roll' : 'its controller'} has seen the hold; ${check}`;
+    if (dryRun === 'none') writeLine(call.stderr, `note: node/${name} ${note}`);
+  }
+  const isChanged = found.some(({ node }) => differs(node, hold));
+  return exitCodeFor(call, isChanged);
 }
 
 /** Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that its update is finished. */
@@ -79,25 +117,17 @@ async function releaseFailed(call: Call, cluster: Cluster, names: readonly strin
   return exitCodeFor(call, taken.length > 0);
 }
 
-async function getNode({ target, options }: Cluster, name: string): Promise<Node> {
-  try {
-    return await target.get<Node>(resources.nodes, { name }, options);
-  } catch (error) {
-    if (!isKubeError(error, 'NotFound')) throw error;
-    const transform = ({ metadata }: Node): Node => ({ metadata: { name: metadata?.name ?? '' } });
-    const others = await listAll(target, resources.nodes, { ...options, transform }).catch(() => undefined);
-    const help = suggesting(name, others?.items.map(({ metadata }) => metadata?.name ?? '') ?? [], 'kubectl get nodes lists them');
-    throw new Problem('NODE_UNKNOWN', { where: `node/${name}`, detail: 'node not found', help });
-  }
-}
-
 const usage = (flag: string, detail: string, help: string): Problem =>
   new Problem('USAGE', { where: `kubectl inplace hold --${flag}`, detail, help });
 
 function requestedHold(call: Call): Hold {
-  const { until } = call.flags;
+  const { until, 'cancel-drain': cancelDrain } = call.flags;
   const reason = reasonOf(call);
-  return { ...(until !== undefined && { until: endOf(until, Date.parse(nowOf(call))) }), ...(reason && { reason }) };
+  return {
+    ...(until !== undefined && { until: endOf(until, Date.parse(nowOf(call))) }),
+    ...(reason && { reason }),
+    ...(cancelDrain && { cancelDrain }),
+  };
 }
 
 /** A time without an offset is refused: a hold that ends hours earlier than intended would go unnoticed. */

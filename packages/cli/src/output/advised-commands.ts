@@ -49,6 +49,7 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
     features: (version: string) => lineOf('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
     agentRoles: (pool: string) => lineOf('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
     retry: (nodes: Words) => inCluster('retry', ...some(nodes)),
+    cancelDrain: (node: string) => inCluster('hold', node, '--cancel-drain'),
     release: (nodes: Words) => inCluster('release', ...some(nodes)),
     releaseFailed: (node: string) => inCluster('release', node, '--failed'),
     resume: (pool: string) => inCluster('resume', pool),

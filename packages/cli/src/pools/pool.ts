@@ -54,6 +54,8 @@ export interface PoolMember {
   readonly isAuto: boolean | undefined;
   /** Undefined if only the phase shows it. */
   readonly isUpdated?: boolean;
+  /** Whether Gardener's components drain the node, or would despite a hold. Undefined if only its marks can show that. */
+  readonly isDrainedByGardener?: boolean | undefined;
   /** What a retry claims the node for. Undefined if Gardener's components drain it, which use no claims. */
   readonly target: string | undefined;
   /** The policy as it applies to the node's drain. Undefined if it is unknown how that ends. */

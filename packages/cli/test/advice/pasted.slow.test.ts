@@ -100,6 +100,7 @@ const cases: Readonly<Record<Exclude<keyof Commands, (typeof ofWayBack)[number]>
     [after(shoot(), 'hold gpu-1'), 'select gpu-1', 'release gpu-1'],
     [after(shoot(1), 'hold gpu-1'), 'roll gpu --yes', 'release gpu-1'],
   ],
+  cancelDrain: [[after(inPlace(), change('os-1', given.draining)), 'hold os-1', 'hold os-1 --cancel-drain']],
   releaseFailed: [[after(inPlace({}, 1), poolDeleted), 'status', 'release os-1 --failed']],
   select: [
     [inPlace({ orchestrationType: 'Manual' }), 'explain os', 'select os-1', 'select'],

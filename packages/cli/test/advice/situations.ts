@@ -1,6 +1,6 @@
 // Clusters in which the plugin has something to advise.
 import { type InPlacePool, type InPlacePoolSpec, marks, type Node, resources } from '@gardener-inplace/api';
-import { assignmentOf } from '@gardener-inplace/node-state/agent';
+import { assignmentOf, hostReportOf } from '@gardener-inplace/node-state/agent';
 import { templateHashOf } from '@gardener-inplace/rollout/machines';
 import { describeNodesLease } from '@gardener-inplace/rollout/nodes';
 import { candidate, gpuNode } from '../conductor/shoot-cluster.js';
@@ -111,6 +111,16 @@ export const claimed = (node: Node, target: string): Node => ({
   ...marked(node, { [marks.selected]: 'true' }, { [marks.target]: target, [marks.selectedSince]: '2026-11-30T11:59:00Z' }),
   spec: { unschedulable: true },
 });
+
+/** Our controller has claimed and cordoned the node, for the revision in its agent's report if it has one. */
+export function draining(node: Node): Node {
+  const revision = hostReportOf(node)?.revision;
+  const claim = { [marks.target]: revision === undefined ? 'v2' : `${revision}:1`, [marks.selectedSince]: '2026-11-30T11:59:00Z' };
+  return {
+    ...marked(node, { [marks.candidate]: 'true' }, { ...claim, [marks.cordonOwner]: 'gardener-inplace' }),
+    spec: { unschedulable: true },
+  };
+}
 
 /** The node has reported success, but a condition that its machine lists is true. */
 export const unhealthyAfterUpdate: Situation = () => {

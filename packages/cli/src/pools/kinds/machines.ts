@@ -1,6 +1,8 @@
 // A pool of Gardener with its machines.
 import { durationMilliseconds, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
+import type { NodeMarks } from '@gardener-inplace/node-state';
+import { isDrainedByMachineController } from '@gardener-inplace/node-state/internal';
 import {
   explain,
   explainNodePool,
@@ -39,6 +41,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
         const stated = durationMilliseconds(machine.spec.drainTimeout ?? '');
         return {
           ...{ name: nameOf(node), pool, node, phase, marks: state.marks, isAuto: deployment.isAuto, isUpdated },
+          isDrainedByGardener: isDrainedByGardener(snapshot, deployment.isAuto, state.marks),
           target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
           drainPolicy: (policy) => ({
             ...forGardener(policy),
@@ -64,6 +67,12 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
     setAside: (...request) => setAsideWrite(source, ...request),
   };
   return pool;
+}
+
+/** A provider's machine controller drains the nodes that are labelled as selected, whichever controller leads. */
+function isDrainedByGardener({ leader, isMachineControllerRunning }: NamedPool['snapshot'], isAuto: boolean, found: NodeMarks) {
+  if (leader === 'machine-controller-manager') return isAuto || isDrainedByMachineController(found);
+  return isMachineControllerRunning && isDrainedByMachineController(found);
 }
 
 function reportOf(source: NamedPool, isAuto: boolean, objects: ClusterObjects, policy: PoolPolicy, now: string): PoolFigures {
