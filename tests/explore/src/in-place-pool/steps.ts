@@ -1,5 +1,6 @@
 // What can happen next. The controller reconciles after each move.
 import { readyMark } from '../model/agents.js';
+import { cancellingHold, holdAnnotation } from '../model/cancellations.js';
 import type { Transition } from '../search/breadth-first.js';
 import { boot, goDown, join, patchNode, repair, report, timestampOf } from './cluster.js';
 import { isUnchanged, reconcile } from './controller.js';
@@ -62,6 +63,15 @@ function pause(model: Model, world: World): Move {
   return ['a person pauses the pool for three hours', withPause(later, false)];
 }
 
+/** The controller drains a node at once, so only a trial leaves time for this. */
+function callOff(model: Model, world: World, name: string): Move {
+  const withHold = (at: World, text: string | null) => patchNode(at, name, { metadata: { annotations: { [holdAnnotation]: text } } });
+  const later = [0, 1].reduce((next, minutes) => after(model, next, minutes), withHold(world, cancellingHold));
+  const isKept = isCordoned(hostNamed(later, name)) || hasOrder(hostNamed(later, name));
+  const problem = later.problem ?? (isKept ? `called off: ${name} is not given back` : undefined);
+  return [`a person calls off the drain of ${name}, and releases it a minute later`, withHold({ ...later, problem }, null)];
+}
+
 const repairs = (model: Model, world: World): readonly Move[] =>
   world.replicas.some(({ isCrashing, isBroken }) => isCrashing && isBroken !== true)
     ? [['a person repairs the application', repair(model, world)]]
@@ -85,6 +95,8 @@ const disturbances: Readonly<Record<Disturbance, (model: Model, world: World) =>
   'early outage': (model, world) => outages(model, world, (minutes) => minutes <= earlyMinutes),
   // A pause does not stop a node that has a slot, and its agent would time out.
   pause: (model, world) => (world.hosts.some(isCordoned) ? [] : [pause(model, world)]),
+  'call-off': (model, world) =>
+    world.hosts.filter((host) => host.needsReboot && isCordoned(host) && !hasOrder(host)).map(({ name }) => callOff(model, world, name)),
   'late crash': (_, world) =>
     world.replicas.flatMap((replica, index): readonly Move[] => {
       if (!isProven(world, replica)) return [];

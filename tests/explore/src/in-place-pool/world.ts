@@ -2,7 +2,7 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import type { Subject } from '../subject.js';
 
-export type Disturbance = 'downgrade' | 'repair' | 'join' | 'outage' | 'early outage' | 'pause' | 'late crash';
+export type Disturbance = 'downgrade' | 'repair' | 'join' | 'outage' | 'early outage' | 'pause' | 'late crash' | 'call-off';
 
 export interface InPlacePoolConfiguration {
   readonly name: string;

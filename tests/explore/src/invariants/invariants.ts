@@ -1,3 +1,4 @@
+import { calledOff } from '../model/cancellations.js';
 import { availability } from './availability.js';
 import { canaryHealth } from './canary.js';
 import type { Invariant } from './invariant.js';
@@ -17,6 +18,7 @@ export const invariants: readonly Invariant[] = [
   conservation,
   halt,
   consent,
+  calledOff,
   foreignMarks,
   canaryHealth,
 ];

@@ -1,6 +1,7 @@
 import type { NodeReport, PoolReport } from '@gardener-inplace/state-machine';
 import { isLiving, machinesOf, missedNodes, nodeNamed, nodesOf, poolFacts } from '../invariants/facts.js';
 import { wantedClass } from '../model/agents.js';
+import { isCalledOff, notGivenBack } from '../model/cancellations.js';
 import { policyOf } from '../model/configuration.js';
 import { ofKind } from '../model/edit.js';
 import { autoscalerAnnotation, hasOwnSoftTaint } from '../model/initial.js';
@@ -14,6 +15,7 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
   const report = model.subject.explain(snapshotOf(state, state.refusals), policyOf(model.configuration), timeOf(state.clock));
   const problems = [
     ...forgotten(model, state, report),
+    ...notGivenBack(state),
     ...(isHelped ? [] : absent(state).map((name) => `9 progress: ${name} is lost, and cannot be set aside`)),
     ...report.nodes.flatMap((node) => (node.waitsFor === 'DONE' ? unclean(state, node.node) : unjustified(model, state, node))),
   ];
@@ -65,6 +67,7 @@ export type Reasons = Readonly<Record<string, (state: State, node: NodeReport, m
 /** Reasons must be true: at rest nothing may "come next". */
 export const reasons: Reasons = {
   PAUSED: (state) => poolFacts(state).isPaused,
+  HELD: (state, { node }) => isCalledOff(state, node),
   START: (state) => poolFacts(state).isPaused,
   FOREIGN_CORDON: (state, { node }) => nodeNamed(state, node)?.isCordoned === true && nodeNamed(state, node)?.cordonOwner === undefined,
   FAILED: (state, { node, machine }) => nodeNamed(state, node)?.result === 'failed' || isOverdue(state, machine),

@@ -30,6 +30,8 @@ export interface Configuration {
   readonly decisions?: 'in order' | 'in any order';
   /** Also what is rarer: people scale and switch between Auto and Manual, a scheduler binds a pod late. */
   readonly rarities?: boolean;
+  /** A person may call off the drain of each node once. */
+  readonly cancellations?: boolean;
   /** Crashes, stale relists, user edits and reboots into the old system, in all. */
   readonly faults: number;
   /** How many versions of each store a view may lie behind. */

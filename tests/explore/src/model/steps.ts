@@ -1,5 +1,6 @@
 import { agentDeeds } from './agents.js';
 import { driverDeeds } from './canary.js';
+import { cancellations } from './cancellations.js';
 import { environmentDeeds } from './environment.js';
 import { withoutAccounted } from './losses.js';
 import type { Model } from './model.js';
@@ -22,6 +23,7 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
           ...environmentDeeds(model, state, faultsLeft),
           ...driverDeeds(model, state, faultsLeft),
           ...choices(state),
+          ...cancellations(model, state, faultsLeft),
           ...(faultsLeft > 0 ? nodeEdits(model, state) : []),
           ...model.world.deeds(model, state, faultsLeft),
           ...timeDeeds(model, state),

@@ -46,6 +46,13 @@ const track = 'rollout/core/observe/tracks.ts';
 const encode = 'node-state/node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
+  mutation(
+    'go on with a drain that a person has called off',
+    '7 called off',
+    'rollout/core/steps/call-off.ts',
+    ['if (cancelsDrain(each.node, now))', 'if (false)'],
+    { cancellations: true },
+  ),
   mutation('select without the pool record', '1 budget', store, ['[...record, ...claims]', '[...claims]'], anyTwo),
   mutation('write the node before the record', '1 budget', store, ['[...record, ...claims]', '[...claims, ...record]'], anyTwo),
   mutation(

@@ -1,5 +1,6 @@
 import type { SetAside } from '@gardener-inplace/state-machine';
 import { nodeFacts, nodeNamed, poolFacts } from '../invariants/facts.js';
+import { holdAnnotation } from '../model/cancellations.js';
 import { added, edited, ofKind } from '../model/edit.js';
 import { withHost } from '../model/hosts.js';
 import { nodeOf } from '../model/initial.js';
@@ -8,8 +9,6 @@ import type { Change, State } from '../model/state.js';
 import type { Deed } from '../model/step.js';
 import type { Content } from '../store/content.js';
 import { backupLabel, leftLabel, setAsideOf, settingsKey, targetOf } from './caller.js';
-
-export const holdAnnotation = 'inplace.gardener.cloud/hold';
 
 /** What can happen only to a pool without Machines. */
 export const deeds = (_: Model, state: State, faultsLeft: number): readonly Deed[] => [

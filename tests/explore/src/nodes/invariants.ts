@@ -2,12 +2,12 @@ import type { NodeReport } from '@gardener-inplace/state-machine';
 import { type NodeFacts, nodeNamed, nodesOf, poolFacts } from '../invariants/facts.js';
 import { type Invariant, isOurs } from '../invariants/invariant.js';
 import { hasOurTaint, type Reasons, reasons, unclean, unjustified } from '../invariants/judge.js';
+import { holdAnnotation, notGivenBack } from '../model/cancellations.js';
 import type { Model } from '../model/model.js';
 import { planFor } from '../model/plan.js';
 import type { State } from '../model/state.js';
 import type { Stores } from '../store/perform.js';
 import { backupLabel, leftLabel, planOf, setAsideOf, targetOf } from './caller.js';
-import { holdAnnotation } from './deeds.js';
 
 const has = ({ target }: Stores, name: string, mark: string): boolean => {
   const { labels, annotations } = target.contents.get(`Node/${name}`)?.object.metadata ?? {};
@@ -108,6 +108,7 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
     (isAside(state, name) || nodes.some(({ node }) => node === name));
   const left = nodesOf(state).filter(({ name }) => has(state, name, leftLabel) && !stays(name));
   return [
+    ...notGivenBack(state),
     ...state.lost.filter((name) => !isReported(name)).map((name) => `10 lost: ${name} is not reported as lost`),
     ...nodes
       .filter(({ node }) => !isHelped && isMissing(state, node))

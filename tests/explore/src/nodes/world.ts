@@ -1,5 +1,6 @@
 import { canaryHealth } from '../invariants/canary.js';
 import { cordonOwnership, foreignMarks, order, wantedTarget } from '../invariants/node.js';
+import { calledOff } from '../model/cancellations.js';
 import { stateWith } from '../model/initial.js';
 import type { World } from '../model/model.js';
 import { decide } from './caller.js';
@@ -18,6 +19,6 @@ export const nodesWorld: World = {
   remedies,
   isLostIfDeleted,
   isAccountedFor,
-  invariants: [limit, order, cordonOwnership, tieToTarget, wantedTarget, halt, consent, foreignMarks, canaryHealth, completion],
+  invariants: [limit, order, cordonOwnership, tieToTarget, wantedTarget, halt, consent, calledOff, foreignMarks, canaryHealth, completion],
   judge,
 };
