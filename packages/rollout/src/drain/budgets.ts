@@ -12,7 +12,7 @@ export interface DrainBlocker {
   readonly help: string;
 }
 
-/** All that drains know about operators by name. */
+/** All that drains know about operators by name, except for `kueue.ts`. */
 export const operators = {
   /** Rook replaces this budget after the first eviction by ones that let the rest of the node go (rook, ceph-managed-disruptionbudgets.md). */
   isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean => metadata?.name === 'rook-ceph-osd',

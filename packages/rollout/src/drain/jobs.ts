@@ -3,6 +3,7 @@ import { durationText } from '@gardener-inplace/api/helpers';
 import { limit, list, map, object, readAs, text } from '@gardener-inplace/node-state/internal';
 import { controllerOf, counted, groupBy, isTerminating, listed, podName } from '../objects/helpers.js';
 import { minute } from '../objects/time.js';
+import { kueueGroup } from './kueue.js';
 import { hasOwnMark, staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 
@@ -16,7 +17,7 @@ const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
   ['training job', 'training.kubeflow.org/job-name'],
   ['pod group', 'scheduling.x-k8s.io/pod-group'],
   ['pod group', 'pod-group.scheduling.sigs.k8s.io/name'],
-  ['pod group', 'kueue.x-k8s.io/pod-group-name'],
+  ['pod group', kueueGroup],
 ];
 
 /** Volcano's form. It also gives each ordinary workload a group, named `podgroup-UID`. */

@@ -4,6 +4,7 @@ import { matches } from '@gardener-inplace/api/helpers';
 import { poolNodeOf } from '../node/pool-node.js';
 import { startingTaint } from '../node/taints.js';
 import { findCondition, lazy, nameOf } from '../objects/helpers.js';
+import { lastingSelector } from './kueue.js';
 import { cordonTaint, tolerates } from './pods.js';
 
 type Requirements = NonNullable<LabelSelector['matchExpressions']>;
@@ -34,9 +35,12 @@ export const selects = ({ matchExpressions = [], matchFields = [] }: NodeSelecto
   matchExpressions.every((each) => meets(each, node.metadata?.labels)) &&
   matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
 
-/** Whether a node matches the pod's node selector and its required node affinity. */
+/** All that `isSelectedBy` reads of a pod, as a key for replicas that share a search. */
+export const selectionOf = (pod: Pod): unknown => [lastingSelector(pod), requiredAffinity(pod)];
+
+/** Whether a node matches the node selector and the required node affinity of the pod's replacement. */
 export function isSelectedBy(pod: Pod, node: Node): boolean {
-  const matchLabels = pod.spec?.nodeSelector;
+  const matchLabels = lastingSelector(pod);
   if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) return false;
   return requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => selects(term, node)) ?? true;
 }
@@ -63,7 +67,7 @@ export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly
   const known = new Map<string, readonly string[]>();
   return (pod) => {
     const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean => isSelectedBy(pod, node) && toleratesAll(pod, taints);
-    const key = JSON.stringify([pod.spec?.nodeSelector, requiredAffinity(pod), pod.spec?.tolerations]);
+    const key = JSON.stringify([selectionOf(pod), pod.spec?.tolerations]);
     const hosts = known.get(key) ?? all().flatMap((each) => (fits(each) ? nameOf(each.node) : []));
     known.set(key, hosts);
     return hosts;

@@ -3,6 +3,7 @@ import type { ObjectInput } from '@gardener-inplace/node-state';
 import { type ContainerStatus, type Exit, isDown, isRejected, landedAt, lastCrashOf, rejectionPrefix } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
 import { priorityOf } from './critical-pods.js';
+import { kueueAnnotations } from './kueue.js';
 import { requiredAffinity } from './placement.js';
 import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, staysBecause } from './pods.js';
 import { isAttachable } from './volumes.js';
@@ -62,8 +63,10 @@ function only<T>(items: readonly T[] | undefined, isKept: (item: T) => boolean):
   return kept?.length ? kept.slice() : undefined;
 }
 
+const plannedAnnotations = new Set([mirrorAnnotation, evictionInProgress, ...kueueAnnotations]);
+
 function trimAnnotations(annotations: Readonly<Record<string, string>> = {}, mark?: string): Readonly<Record<string, string>> | undefined {
-  const kept = only(Object.entries(annotations), ([key]) => key === mirrorAnnotation || key === evictionInProgress || key === mark);
+  const kept = only(Object.entries(annotations), ([key]) => plannedAnnotations.has(key) || key === mark);
   return kept && Object.fromEntries(kept);
 }
 

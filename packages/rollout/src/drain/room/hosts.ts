@@ -3,7 +3,7 @@ import type { Node, Pod, Taint } from '@gardener-inplace/api';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { findCondition, lazy, nameOf } from '../../objects/helpers.js';
 import type { PersistentVolume } from '../local-volumes.js';
-import { isSelectedBy, lastingTaints, requiredAffinity, selects, toleratesAll } from '../placement.js';
+import { isSelectedBy, lastingTaints, selectionOf, selects, toleratesAll } from '../placement.js';
 import { claimsOf } from '../volumes.js';
 import { amountOf, type Amounts, anyAddress, type HostPort, type Needs, needsOf } from './needs.js';
 
@@ -120,8 +120,7 @@ export function indexSearches({ hosts, volumes, requiredFeatures, effort }: Sear
         return 'no access to its volume';
       return shortageOf(space(), needs);
     }
-    const { nodeSelector, tolerations } = pod.spec ?? {};
-    const key = JSON.stringify([nodeSelector, requiredAffinity(pod), tolerations, features, mounts, [...needs.requests], needs.ports]);
+    const key = JSON.stringify([selectionOf(pod), pod.spec?.tolerations, features, mounts, [...needs.requests], needs.ports]);
     const search = known.get(key) ?? startSearch(hosts, refusalOf, effort);
     if (known.size >= maximumSearches) known.clear();
     known.set(key, search);

@@ -2,7 +2,7 @@
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { lazy, memoized, own } from '../../objects/helpers.js';
-import { isSelectedBy, requiredAffinity, toleratesAll } from '../placement.js';
+import { isSelectedBy, selectionOf, toleratesAll } from '../placement.js';
 import type { Effort, Host } from './hosts.js';
 import { type AntiAffinity, antiAffinityOf, type Spread } from './needs.js';
 
@@ -148,8 +148,8 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
     const counts = (host: Host): boolean => !(honorsTaints && host === drained) && countedBefore(host);
 
     const domains = domainsOf(topologyKey);
-    const { nodeSelector, tolerations = [] } = pod.spec ?? {};
-    const key = JSON.stringify([topologyKey, keys, honorsSelector && [nodeSelector, requiredAffinity(pod)], honorsTaints && tolerations]);
+    const { tolerations = [] } = pod.spec ?? {};
+    const key = JSON.stringify([topologyKey, keys, honorsSelector && selectionOf(pod), honorsTaints && tolerations]);
     const domainsBefore = domainCounts.get(key) ?? [...domains.values()].filter((some) => some.some(countedBefore)).length;
     domainCounts.set(key, domainsBefore);
     const losesDomain = honorsTaints && countedBefore(drained) && !domains.get(drained.labels[topologyKey]!)!.some(counts);
