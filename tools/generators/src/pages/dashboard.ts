@@ -1,4 +1,5 @@
 // The Grafana dashboard. Every kind of pool has the same metrics, so one dashboard serves them all.
+import type { Phase } from '@gardener-inplace/node-state';
 import { queries } from './dashboard-queries.js';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
@@ -7,6 +8,19 @@ const datasource = { type: 'prometheus', uid: '${datasource}' };
 const colors = { good: 'green', busy: 'blue', waiting: 'yellow', held: 'purple', bad: 'red', unknown: 'orange', plain: 'text' };
 const poolColors = { done: colors.good, rolling: colors.busy, waiting: colors.waiting, held: colors.held, stopped: colors.bad };
 const nodeColors = { updating: colors.busy, unavailable: colors.waiting, ill: colors.bad, failed: colors.bad };
+/** One graph shows them all, so phases with the same meaning differ in shade. */
+const phaseColors: Record<Exclude<Phase, 'Idle'>, string> = {
+  Candidate: colors.waiting,
+  Selected: `super-light-${colors.waiting}`,
+  Draining: `super-light-${colors.busy}`,
+  Ready: colors.busy,
+  Updating: `dark-${colors.busy}`,
+  Succeeded: colors.good,
+  Failed: colors.bad,
+};
+
+/** The manual's words for the values of a metric. */
+const stateWords: Record<string, string> = { ill: 'unhealthy' };
 
 const fixed = (fixedColor: string) => ({ mode: 'fixed', fixedColor });
 const override = (id: 'byName' | 'byRegexp', options: string, properties: object) => ({
@@ -58,7 +72,7 @@ function stat(title: string, description: string, expr: string, { color = colors
 
 /** A row for each series, and a column for each of these labels. */
 function table(title: string, description: string, expr: string, columns: readonly string[], stateColors: Record<string, string>) {
-  const mappings = [mappingOf(Object.entries(stateColors).map(([state, color]) => [state, state, color]))];
+  const mappings = [mappingOf(Object.entries(stateColors).map(([state, color]) => [state, stateWords[state] ?? state, color]))];
   return {
     type: 'table',
     title,
@@ -124,10 +138,14 @@ const panels = [
   ),
   table('What needs manual action', `${explainNode} A row without a node is about its pool.`, queries.problems, nodeColumns, nodeColors),
   table('Unavailable nodes', 'They are being updated, are cordoned or are not ready.', queries.unavailable, nodeColumns, nodeColors),
-  graph('Nodes by phase', 'Nodes that are up to date are left out.', overTime(queries.phases, '{{phase}}'), 'short', colors.busy, {
-    '/^(Candidate|Selected)$/': colors.waiting,
-    '/^Failed$/': colors.bad,
-  }),
+  graph(
+    'Nodes by phase',
+    'Nodes that are up to date are left out.',
+    overTime(queries.phases, '{{phase}}'),
+    'short',
+    colors.unknown,
+    Object.fromEntries(Object.entries(phaseColors).map(([phase, color]) => [`/^${phase}$/`, color])),
+  ),
   timeline(
     'State of each pool',
     'A gap means that no program reports the pool.',
