@@ -82,6 +82,12 @@ const withUnready = (reason: string): Given => ({
     { metadata: { name: 'late' }, status: { phase: 'Pending', containerStatuses: [{ state: { waiting: { reason } } }] } },
   ),
 });
+/** It does not list GPUs at all. */
+function hostWithoutPlugin(name: string): Node {
+  const { status, ...rest } = host(name);
+  return { ...rest, status: { ...status, allocatable: { cpu: '4', pods: '10' } } };
+}
+const noGpus = { 'nvidia.com/gpu': '0' };
 const onlyC = { on: 'aabb', web: cpus('2') };
 
 describe('the room for the pods of a drain', () => {
@@ -98,6 +104,28 @@ describe('the room for the pods of a drain', () => {
     ],
     ['a budget whose other pod is starting', 'cpu', withUnready('ContainerCreating'), { maxUnavailable: 2 }],
     ['GPUs', 'too little nvidia.com/gpu', { web: gpu }, { on: 'aabbc' }],
+    ['GPUs, unless no node lists them', 'gpu', { web: gpu }, { nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) }],
+    ['GPUs, unless every node lists 0', 'gpu', { web: gpu }, { nodes: ['a', 'b', 'c'].map((name) => host(name, {}, noGpus)) }],
+    ['GPUs, unless its own node does not list them', 'gpu', { web: gpu }, { nodes: [hostWithoutPlugin('a'), host('b'), host('c')] }],
+    [
+      'GPUs, unless another node serves them without listing them',
+      'gpu',
+      { on: 'aabb', web: gpu, nodes: [host('a'), host('b'), hostWithoutPlugin('c')] },
+      { on: 'aabbc' },
+    ],
+    ['GPUs that have failed', 'gpu', { web: gpu, nodes: [host('a', {}, noGpus), host('b'), host('c', {}, noGpus)] }, { on: 'aab' }],
+    [
+      'GPUs of a Pending pod, unless no node lists them',
+      'gpu',
+      { on: 'a bbcc', web: gpu },
+      { nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) },
+    ],
+    [
+      'an init container after a sidecar',
+      'cpu',
+      { web: { initContainers: [container('1', { restartPolicy: 'Always' }), container('1')] } },
+      { web: { initContainers: [container('1'), container('1', { restartPolicy: 'Always' })] } },
+    ],
     [
       'an init container',
       'cpu',
@@ -193,6 +221,7 @@ describe('the room for the pods of a drain', () => {
     ['1 node that pods run on', { on: 'abd' }],
     ['the size of 1 node', { on: 'aab', web: cpus('2'), nodes: [host('a'), node('b')] }],
     ['6 pods with an incomplete or malformed spec', { web: cpus('plenty') }],
+    ['their nodes do not list (nvidia.com/gpu)', { web: gpu, nodes: ['a', 'b', 'c'].map(hostWithoutPlugin) }],
     ['the PersistentVolumes of 2 pods', { web: mounts }],
     ['selects namespaces by label', { web: avoids('web', { namespaceSelector: { matchLabels: { team: 'shop' } } }) }],
     [

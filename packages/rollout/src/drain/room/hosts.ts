@@ -41,11 +41,18 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
   return { free, ports };
 }
 
+/** If a pod runs with a resource that its node does not list, something else serves it there, in an unknown amount. */
+function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Space {
+  const needs = pods.map((pod) => needsOf(pod) ?? noNeeds);
+  const free = allocatable && new Map(allocatable);
+  for (const { requests } of needs) for (const [name, amount] of requests) if (amount > 0 && !free?.has(name)) free?.set(name, Infinity);
+  return spaceAfter({ free, ports: [] }, needs);
+}
+
 export function hostOf(node: Node, pods: readonly Pod[]): Host {
   const stated = Object.entries(node.status?.allocatable ?? {}).map(([name, quantity]) => [name, amountOf(quantity)] as const);
   const allocatable = stated.length > 0 && stated.every(([, amount]) => amount >= 0) ? new Map(stated) : undefined;
   const isUnready = (findCondition(node, 'Ready')?.status ?? 'True') !== 'True';
-  const needs = (): readonly Needs[] => pods.map((pod) => needsOf(pod) ?? noNeeds);
   return {
     name: nameOf(node),
     node,
@@ -53,7 +60,7 @@ export function hostOf(node: Node, pods: readonly Pod[]): Host {
     taints: lastingTaints(node),
     isDown: isUnready && poolNodeOf(node).away === 'not-ready',
     allocatable,
-    space: lazy(() => spaceAfter({ free: allocatable, ports: [] }, needs())),
+    space: lazy(() => spaceBeside(pods, allocatable)),
   };
 }
 

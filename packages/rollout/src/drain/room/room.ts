@@ -12,6 +12,7 @@ import { antiAffinityOf, isReadable } from './needs.js';
 import { indexByLabel, needsNamespaceLabels, spreadRefusal } from './pod-rules.js';
 import { type Outcome, rehearse, rehearseSeveral } from './rehearsal.js';
 import { createSchedulers, type Refusals, type SchedulerFacts } from './scheduler.js';
+import { indexCounting } from './unlisted.js';
 
 export interface RoomQuestion {
   readonly nodes: readonly Node[];
@@ -92,7 +93,9 @@ function clusterOf({ nodes, pods: all, volumes, requiredFeatures }: RoomQuestion
   const hosts = nodes.map((node) => hostOf(node, podsOn(nameOf(node))));
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const hostNamed = (name: string) => byName.get(name);
-  return { hosts, hostNamed, pods, podsOn, find: indexByLabel(pods, effort), volumes: volumesByClaim(volumes), requiredFeatures, effort };
+  const find = indexByLabel(pods, effort);
+  const counting = indexCounting(hosts, hostNamed);
+  return { hosts, hostNamed, pods, podsOn, find, ...counting, volumes: volumesByClaim(volumes), requiredFeatures, effort };
 }
 
 const textOf = (refusals: Refusals): string => [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
@@ -116,7 +119,7 @@ function risksOf(node: string, stuck: Outcome['stuck'], { drainTimeoutMillisecon
 
 /** What the objects themselves show to be missing. */
 function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
-  const { hosts, hostNamed, pods, volumes } = cluster;
+  const { hosts, hostNamed, pods, volumes, unlisted } = cluster;
   const nodeNames = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
   const lacksPods = (budget: PodDisruptionBudget): boolean => (budget.status?.currentHealthy ?? 0) > podsUnder(budget, cluster.find).length;
   const budgets = [...groupBy(moves, ({ budget }) => budget).keys()];
@@ -130,6 +133,7 @@ function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly strin
     gap(unknownNodes, 'node', (some) => `${some} that pods run on, but that could not be read`),
     gap(countOf(budgets, lacksPods), 'disruption budget', (some) => `pods of ${some} that could not be read`),
     gap(unknownSizes, 'node', (some) => `the size of ${some} without a readable status.allocatable`),
+    gap(unlisted.size, 'resource', (some) => `${some} that pods use but their nodes do not list (${listed([...unlisted].sort())})`),
     gap(unreadablePods, 'pod', (some) => `the requests and rules of ${some} with an incomplete or malformed spec`),
     gap(unknownVolumes, 'pod', (some) => `the PersistentVolumes of ${some}, which could not be read`),
     gap(byNamespaceLabels, 'pod', (some) => `the anti-affinity of ${some}, where it selects namespaces by label`),

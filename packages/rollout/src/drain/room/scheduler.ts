@@ -1,9 +1,10 @@
 // A small model of kube-scheduler. It filters as the real one does, but scores only roughly. A pod stands for its own replacement.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, countOf } from '../../objects/helpers.js';
-import { type Host, indexSearches, noNeeds, type SearchFacts, shortageOf, type Space, spaceAfter } from './hosts.js';
-import { type Needs, needsOf } from './needs.js';
+import { type Host, indexSearches, type SearchFacts, shortageOf, type Space, spaceAfter } from './hosts.js';
+import type { Needs } from './needs.js';
 import { indexAntiAffinity, indexSpreads, type Layout, type PodFinder } from './pod-rules.js';
+import type { Counting } from './unlisted.js';
 
 /** How many nodes each reason rules out. */
 export type Refusals = ReadonlyMap<string, number>;
@@ -17,7 +18,7 @@ export interface Scheduler {
   readonly wasTight: () => boolean;
 }
 
-export interface SchedulerFacts extends SearchFacts {
+export interface SchedulerFacts extends SearchFacts, Counting {
   readonly pods: readonly Pod[];
   readonly podsOn: (node: string) => readonly Pod[];
   readonly hostNamed: (name: string) => Host | undefined;
@@ -40,7 +41,7 @@ const noise = 0.1;
 
 /** Without `random`, a pod takes the first node that it fits on. */
 export function createSchedulers(facts: SchedulerFacts): (drained: Host, random?: () => number) => Scheduler {
-  const { hosts, pods, podsOn, hostNamed, find, effort } = facts;
+  const { hosts, pods, podsOn, hostNamed, find, needsOf, effort } = facts;
   const searchFor = indexSearches(facts);
   const antiAffinityRules = indexAntiAffinity(pods, find, effort);
   const spreadRules = indexSpreads(hosts, find, effort);
@@ -91,7 +92,7 @@ export function createSchedulers(facts: SchedulerFacts): (drained: Host, random?
     }
 
     function place(pod: Pod): Refusals | undefined {
-      const needs = needsOf(pod) ?? noNeeds;
+      const needs = needsOf(pod);
       const { choices, refusals } = filter(pod, needs);
       if (refusals !== undefined) return refusals;
       wasTight ||= choices.length < enoughChoices;
