@@ -49,7 +49,8 @@ export async function execute(call: Call): Promise<number> {
   const nodes = new Set(risks.flatMap(({ node, job }) => job?.nodes.filter((name) => checked.has(name)) ?? node));
   const counts = { pod: new Set(risks.flatMap(({ pod, job }) => (job ? [] : pod))).size, job: risks.filter(({ job }) => job).length };
   const affected = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
-  const result = risks.length === 0 ? noProblems(call, loaded) : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
+  const result =
+    risks.length === 0 ? noProblems(call, loaded, [...notes]) : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
   print(call, {
     data: { nodes: namesOf(targets), risks, notes: [...notes] },
     blocks: ({ isWide }) => [
@@ -75,8 +76,10 @@ function stayingPods(targets: readonly Target[], { objects: { pods = [] } }: Loa
 }
 
 /** The notes on stderr are easy to miss, and the verdict alone would pass for an all-clear. */
-function noProblems({ flags }: Call, { objects: { budgets = [], gaps = [] } }: LoadedPools): string {
-  const all = flags.filename !== undefined && budgets.length === 0 ? [...gaps, 'the files contain no PodDisruptionBudget'] : gaps;
+function noProblems({ flags }: Call, { objects: { budgets = [], gaps = [] } }: LoadedPools, notes: readonly string[]): string {
+  const all = [...gaps];
+  if (flags.filename !== undefined && budgets.length === 0) all.push('the files contain no PodDisruptionBudget');
+  if (notes.some((note) => note.startsWith('not checked:'))) all.push('some pods were not checked');
   return all.length === 0 ? 'No problems found.' : `No problems found, but the check may be incomplete: ${all.join('; ')}.`;
 }
 

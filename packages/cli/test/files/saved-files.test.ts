@@ -117,6 +117,8 @@ describe('two different copies', () => {
 describe('drain-check without a finding', () => {
   const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: p}\nspec: {nodeName: a, containers: []}\nstatus: {phase: Succeeded}\n';
   const budget = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\n';
+  const tolerations = JSON.stringify(Array.from({ length: 2000 }, (_, index) => ({ key: `key-${index}` })));
+  const largePod = `apiVersion: v1\nkind: Pod\nmetadata: {name: large}\nspec: {nodeName: b, containers: [], tolerations: ${tolerations}}\n`;
 
   it.each<[Record<string, string>, string]>([
     [{ 'pdb.yaml': budget }, 'found.'],
@@ -124,6 +126,7 @@ describe('drain-check without a finding', () => {
     [{ 'pdb.yaml': budget, 'team/pods.yaml': pod }, 'incomplete: subfolders were skipped.'],
     [{ 'pdb.yaml': budget, 'pv.yaml': '' }, 'incomplete: a file is empty.'],
     [{ 'pdb.yaml': `${budget}---\nerror: timeout\n` }, 'incomplete: parts of the files were skipped.'],
+    [{ 'pdb.yaml': budget, 'large.yaml': largePod }, 'incomplete: some pods were not checked.'],
   ])('says in its verdict what it has not seen (%#)', async (files, end) => {
     const result = await runCommand(['drain-check', '-f', folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, ...files })]);
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(end) });

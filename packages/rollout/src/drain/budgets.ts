@@ -1,6 +1,7 @@
 import { type Condition, type Pod, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
-import { podName } from '../objects/helpers.js';
+import { memoized, podName } from '../objects/helpers.js';
+import { matcherOf } from './matcher.js';
 import { staysBecause } from './pods.js';
 
 /** A pod that the API server refuses to evict, and why. */
@@ -103,19 +104,27 @@ export function indexBudgets(budgets: readonly PodDisruptionBudget[]): (pod: Pod
   const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) =>
     keyOf(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]),
   );
+  const coverage = memoized(coverageOf);
   return (pod) => {
     const { namespace, labels = {} } = pod.metadata ?? {};
     const keys = new Set([keyOf(namespace), ...Object.entries(labels).map((label) => keyOf(namespace, label))]);
-    const found = [...keys].flatMap((key) => filed.get(key) ?? []).filter(([, budget]) => covers(budget, pod));
+    const found = [...keys].flatMap((key) => filed.get(key) ?? []).filter(([, budget]) => coverage(budget)(pod));
     return found.sort(([a], [b]) => a - b).map(([, budget]) => budget);
   };
 }
 
 /** Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
 export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
-  (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '') &&
-  budget.spec?.selector !== undefined &&
-  matches(budget.spec.selector, pod.metadata?.labels ?? {});
+  sharesNamespace(budget, pod) && budget.spec?.selector !== undefined && matches(budget.spec.selector, pod.metadata?.labels ?? {});
+
+/** `covers` for many pods. */
+function coverageOf(budget: PodDisruptionBudget): (pod: Pod) => boolean {
+  const selects = budget.spec?.selector && matcherOf(budget.spec.selector);
+  return (pod) => sharesNamespace(budget, pod) && selects?.(pod.metadata?.labels ?? {}) === true;
+}
+
+const sharesNamespace = (budget: PodDisruptionBudget, pod: Pod): boolean =>
+  (budget.metadata?.namespace ?? '') === (pod.metadata?.namespace ?? '');
 
 /** The evictions that a budget allows now. Undefined if its status is older than its spec. */
 export function allowedBy({ metadata, status }: PodDisruptionBudget): number | undefined {
@@ -157,7 +166,7 @@ export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean
 export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDisruptionBudget {
   if (allowedBy(budget) !== undefined) return budget;
   const { minAvailable, maxUnavailable } = budget.spec ?? {};
-  const covered = pods.filter((pod) => isExpected(pod) && covers(budget, pod));
+  const covered = pods.filter(coverageOf(budget)).filter(isExpected);
   const limit = resolveIntOrPercent(maxUnavailable ?? minAvailable ?? '', covered.length, 'up');
   if (!limit.ok) return budget;
   const desiredHealthy = maxUnavailable === undefined ? limit.value : Math.max(0, covered.length - limit.value);

@@ -12,6 +12,7 @@ import { lastingBlocker, overriddenBudgets, bindingBlocker } from './override.js
 import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
+import { withoutOversized } from './room/oversized.js';
 import { roomRisks } from './room/room.js';
 
 /** Which nodes `checkDrain` looks at, and what it may assume about their drain. */
@@ -45,7 +46,7 @@ export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptio
   const { persistentVolumes, policy, requiredFeatures = () => [], onNote } = options;
   const given = readNodeObjects('checkDrain', objects);
   if (options.requiredFeatures !== undefined) for (const node of objects.nodes) warnOfDroppedFeatures(node);
-  const cluster = { ...given, volumes: readVolumes(persistentVolumes ?? given.volumes) };
+  const cluster = { ...given, pods: withoutOversized(given.pods, onNote), volumes: readVolumes(persistentVolumes ?? given.volumes) };
   const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
   const unknown = options.nodeNames.find((name) => !known.has(name));
   if (unknown !== undefined) throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
@@ -56,7 +57,7 @@ export function checkDrain(objects: Input<NodeObjects>, options: DrainCheckOptio
   return [
     ...[...drains.values()].flatMap((pods) => risksOf(pods, facts)),
     ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
-    ...jobRisks(cluster.pods, names, facts.now),
+    ...jobRisks(given.pods, names, facts.now),
   ];
 }
 

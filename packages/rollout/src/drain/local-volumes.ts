@@ -41,8 +41,10 @@ export function indexLocalClaims(volumes: readonly PersistentVolume[], nodes: re
     if (allowed === undefined) return spec?.hostPath !== undefined;
     return !nodes.some((node) => node.metadata?.name !== pod.spec?.nodeName && allowed.some((term) => selects(term, node)));
   };
-  return (pod) =>
-    (pod.spec?.volumes ?? []).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []).filter((claim) => isLocal(claim, pod));
+  return (pod) => {
+    const claims = new Set(pod.spec?.volumes?.flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []));
+    return [...claims].filter((claim) => isLocal(claim, pod));
+  };
 }
 
 /**

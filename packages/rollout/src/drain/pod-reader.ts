@@ -74,7 +74,8 @@ export function createPodReader(options: PodReaderOptions = {}): (pod: Input<Pod
     if (local.length === 0) return kept;
     const names = new Set(local.map(({ name }) => name));
     const others = kept?.filter(({ name }) => !names.has(name)) ?? [];
-    return shared([...others, ...local.map((volume) => kept?.find(({ name }) => name === volume.name) ?? volume)]);
+    const keptByName = new Map(kept?.map((volume) => [volume.name, volume]));
+    return shared([...others, ...local.map((volume) => keptByName.get(volume.name) ?? volume)]);
   };
   return (given) => {
     const pod = needsFeatures === undefined ? undefined : plainList<Pod>('Pod', [given])[0];

@@ -205,17 +205,20 @@ export const safeToEvict = [
 ] as const;
 
 /** Whether a volume is an emptyDir in memory, such as `/dev/shm`, or one that its pod declares safe to lose. */
-function isDisposable({ metadata }: Pod, { name, emptyDir }: PodVolume): boolean {
+function disposableIn({ metadata }: Pod): (volume: PodVolume) => boolean {
   const [all, some = ''] = safeToEvict.map((key) => metadata?.annotations?.[key]);
-  const isInMemory = /^(Memory|HugePages)/.test(String(emptyDir?.medium));
-  return emptyDir !== undefined && (isInMemory || all === 'true' || some.split(',').some((each) => each.trim() === name));
+  const declared = new Set<string | undefined>(some.split(',').map((each) => each.trim()));
+  return ({ name, emptyDir }) => {
+    const isInMemory = /^(Memory|HugePages)/.test(String(emptyDir?.medium));
+    return emptyDir !== undefined && (isInMemory || all === 'true' || declared.has(name));
+  };
 }
 
 const scratch =
   (type: 'emptyDir' | 'ephemeral'): Check =>
   (pod) => {
-    const names =
-      pod.spec?.volumes?.filter((volume) => volume[type] !== undefined && !isDisposable(pod, volume)).map(({ name }) => name) ?? [];
+    const isDisposable = disposableIn(pod);
+    const names = pod.spec?.volumes?.filter((volume) => volume[type] !== undefined && !isDisposable(volume)).map(({ name }) => name) ?? [];
     if (names.length === 0) return undefined;
     return {
       kind: 'LOCAL_DATA',

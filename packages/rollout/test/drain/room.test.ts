@@ -194,6 +194,18 @@ describe('the room for the pods of a drain', () => {
       { others: replicas('db', 'bc', {}, elsewhere) },
     ],
     [
+      'its anti-affinity in several namespaces',
+      'anti-affinity',
+      { on: 'aa', web: avoids('db', { namespaces: ['lab', 'other'] }), others: replicas('db', 'bc', {}, elsewhere) },
+      { others: replicas('db', 'bc') },
+    ],
+    [
+      'the anti-affinity of others in several namespaces',
+      'anti-affinity',
+      { on: 'aa', others: replicas('db', 'bc', avoids('web', { namespaces: ['lab', 'shop'] }), elsewhere) },
+      { others: replicas('db', 'bc', avoids('web', { namespaces: ['lab', 'other'] })) },
+    ],
+    [
       'the anti-affinity of others',
       'anti-affinity',
       { on: 'aa', others: replicas('db', 'bc', avoids('web', { namespaceSelector: {} }), elsewhere) },

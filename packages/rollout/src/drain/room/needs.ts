@@ -107,13 +107,13 @@ const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === '
 /** @source kubernetes, `PodRequests` in component-helpers/resource/helpers.go */
 function requestsOf(spec: Spec): Amounts {
   const running = new Map<string, number>();
-  const starting: Amounts[] = [];
+  const starting: (readonly [name: string, peak: number])[] = [];
   for (const container of spec.initContainers ?? []) {
     if (isSidecar(container)) add(running, container.resources);
-    else starting.push(add(new Map(running), container.resources));
+    else for (const [name, amount] of add(new Map(), container.resources)) starting.push([name, amount + (running.get(name) ?? 0)]);
   }
   for (const container of spec.containers) add(running, container.resources);
-  for (const peak of starting) for (const [name, amount] of peak) running.set(name, Math.max(amount, running.get(name) ?? 0));
+  for (const [name, peak] of starting) running.set(name, Math.max(peak, running.get(name) ?? 0));
   for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {})) running.set(name, amountOf(quantity));
   return spec.overhead === undefined ? running : add(running, { requests: spec.overhead });
 }

@@ -2,6 +2,7 @@
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { lazy, memoized, own } from '../../objects/helpers.js';
+import { matcherOf } from '../matcher.js';
 import { isSelectedBy, selectionOf, toleratesAll } from '../placement.js';
 import type { Effort, Host } from './hosts.js';
 import { type AntiAffinity, antiAffinityOf, type Spread } from './needs.js';
@@ -37,13 +38,15 @@ function requiredLabel({ matchLabels = {}, matchExpressions = [] }: LabelSelecto
 export const needsNamespaceLabels = ({ namespaceSelector }: AntiAffinity): boolean =>
   keysOf(namespaceSelector).some((key) => key !== namespaceName);
 
-function namespacesOf({ namespaces = [], namespaceSelector }: AntiAffinity, owner: Pod): readonly string[] {
-  if (namespaceSelector !== undefined) return [anywhere];
-  return namespaces.length > 0 ? namespaces : [namespaceOf(owner)];
+/** Where to look for the pods of a term. Of those that are found, `isInScope` has the last word. */
+function scopeOf({ namespaces = [], namespaceSelector }: AntiAffinity, owner: Pod): string {
+  if (namespaceSelector !== undefined || namespaces.length > 1) return anywhere;
+  return namespaces[0] ?? namespaceOf(owner);
 }
 
 function isInScope(term: AntiAffinity, pod: Pod): boolean {
-  if (term.namespaceSelector === undefined || term.namespaces?.includes(namespaceOf(pod))) return true;
+  if (term.namespaces?.includes(namespaceOf(pod))) return true;
+  if (term.namespaceSelector === undefined) return !term.namespaces?.length;
   return !needsNamespaceLabels(term) && matches(term.namespaceSelector, { [namespaceName]: namespaceOf(pod) });
 }
 
@@ -59,7 +62,8 @@ export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
     const label = requiredLabel(selector);
     const some = label ? [...new Set(label.values)].flatMap((value) => byValue(namespace)(label.key).get(value) ?? []) : within(namespace);
     effort.steps += some.length;
-    return some.filter((pod) => matches(selector, labelsOf(pod)));
+    const selects = matcherOf(selector);
+    return some.filter((pod) => selects(labelsOf(pod)));
   }
   return (namespace, selector) => {
     if (selector === undefined) return [];
@@ -85,7 +89,7 @@ function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonl
     const owners = alike.map((each) => each.owner);
     const label = requiredLabel(term.labelSelector ?? {});
     const pairs = label?.values?.map((value) => `${label.key}=${value}`) ?? [''];
-    return namespacesOf(term, owner).flatMap((namespace) => pairs.map((pair) => ({ key: `${namespace} ${pair}`, term, owners })));
+    return [...new Set(pairs)].map((pair) => ({ key: `${scopeOf(term, owner)} ${pair}`, term, owners }));
   });
   const filed = groupBy(entries, ({ key }) => key);
   return (pod) => {
@@ -110,7 +114,7 @@ export function indexAntiAffinity(pods: readonly Pod[], find: PodFinder, effort:
       effort.steps += others.length;
     }
     for (const term of antiAffinityOf(pod)) {
-      const selected = namespacesOf(term, pod).flatMap((namespace) => find(namespace, term.labelSelector));
+      const selected = find(scopeOf(term, pod), term.labelSelector);
       const avoided = selected.filter((other) => isInScope(term, other));
       avoid(term, avoided);
     }

@@ -26,6 +26,8 @@ export interface RoomQuestion {
 
 /** A few seconds of work. Only thousands of nodes that are nearly all full need more. */
 const maximumSteps = 10_000_000;
+/** So that the pods of one node leave time for the others. */
+const maximumStepsPerDrain = maximumSteps / 2;
 /** More would only take memory. */
 const maximumFindings = 5000;
 /** A drain is said not to end if this share of its rehearsals do not. */
@@ -50,6 +52,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   const risks: DrainRisk[] = [];
   const doubtful: string[] = [];
   const skipped: string[] = [];
+  const abandoned: string[] = [];
   let pending: Outcome['unplaced'][number] | undefined;
   const isUntold = ({ pod }: Move): boolean => Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
 
@@ -58,7 +61,12 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
       skipped.push(name);
       continue;
     }
-    const outcomes = rehearseSeveral(departure, (random) => schedulerOf(cluster.hostNamed(name)!, random));
+    const lastStep = cluster.effort.steps + maximumStepsPerDrain;
+    const outcomes = rehearseSeveral(departure, (random) => schedulerOf(cluster.hostNamed(name)!, lastStep, random));
+    if (cluster.effort.steps > lastStep) {
+      abandoned.push(name);
+      continue;
+    }
     const hangs = outcomes.map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod))).filter(({ length }) => length > 0);
     if (hangs.length >= nearlyAll * outcomes.length) risks.push(...risksOf(name, hangs[0]!, facts));
     else if (hangs.length > 0) doubtful.push(name);
@@ -69,8 +77,9 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   // The other drains end anyway. One example shows that their pods may still lack room.
   for (const { name, departure } of byDanger.get(false) ?? []) {
     if (pending !== undefined) break;
+    if (cluster.effort.steps <= maximumSteps)
+      pending = rehearse(departure, schedulerOf(cluster.hostNamed(name)!, maximumSteps)).unplaced.find(isUntold);
     if (cluster.effort.steps > maximumSteps) skipped.push(name);
-    else pending = rehearse(departure, schedulerOf(cluster.hostNamed(name)!)).unplaced.find(isUntold);
   }
   if (doubtful.length > 0)
     onNote(`the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`);
@@ -79,6 +88,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     onNote(`some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`);
   }
   if (skipped.length > 0) onNote(`room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`);
+  if (abandoned.length > 0) onNote(`not checked: room for the pods of ${listed(abandoned)}, whose rules take too long to follow`);
   const moves = drains.flatMap(({ departure }) => departure.moves);
   for (const gap of gapsOf(cluster, moves)) onNote(`not considered: ${gap}`);
   onNote(neverConsidered);

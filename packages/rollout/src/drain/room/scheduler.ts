@@ -39,14 +39,17 @@ const siblingPenalty = 0.2;
 /** Stands for the scores that are not modeled. */
 const noise = 0.1;
 
-/** Without `random`, a pod takes the first node that it fits on. */
-export function createSchedulers(facts: SchedulerFacts): (drained: Host, random?: () => number) => Scheduler {
+/**
+ * Without `random`, a pod takes the first node that it fits on. After `lastStep`, every pod is taken to fit, so that the rehearsal ends
+ * at once. Its outcome then means nothing.
+ */
+export function createSchedulers(facts: SchedulerFacts): (drained: Host, lastStep: number, random?: () => number) => Scheduler {
   const { hosts, pods, podsOn, hostNamed, find, needsOf, effort } = facts;
   const searchFor = indexSearches(facts);
   const antiAffinityRules = indexAntiAffinity(pods, find, effort);
   const spreadRules = indexSpreads(hosts, find, effort);
 
-  return (drained, random) => {
+  return (drained, lastStep, random) => {
     const moved = new Map<Pod, Host | undefined>();
     const filled = new Map<Host, { readonly space: Space; readonly pods: readonly Pod[] }>();
     const spaceOf = (host: Host): Space => filled.get(host)?.space ?? host.space();
@@ -92,6 +95,7 @@ export function createSchedulers(facts: SchedulerFacts): (drained: Host, random?
     }
 
     function place(pod: Pod): Refusals | undefined {
+      if (effort.steps > lastStep) return undefined;
       const needs = needsOf(pod);
       const { choices, refusals } = filter(pod, needs);
       if (refusals !== undefined) return refusals;
