@@ -107,6 +107,8 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
     });
   }
   if (flags.filename === undefined) return;
+  if (objects.workloadKinds?.length)
+    writeLine(stderr, `note: skipping every ${objects.workloadKinds.join(' and ')}; only Pods are checked, not their templates`);
   if (!hasPlacedPods(objects)) {
     throw new Problem('NO_PODS', {
       where: flags.filename.join(', '),

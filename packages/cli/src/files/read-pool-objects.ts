@@ -30,6 +30,8 @@ const kinds = [
 
 type Kind = (typeof kinds)[number] | 'Lease' | 'PersistentVolume' | 'ConfigMap';
 
+const withPodTemplate = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob'];
+
 /** A folder such as that of must-gather holds many other files. */
 const mostWarnings = 10;
 
@@ -43,10 +45,14 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
   const found = new Map<Kind, Map<unknown, object>>();
   const warnings = createTally(mostWarnings);
   const copies = createTally(1);
+  const skippedKinds = new Set<unknown>();
   const visit = (object: FileObject): object | undefined => {
     const { value, where } = object;
     const kind = checkedKind(object, warnings.add);
-    if (kind === undefined) return undefined;
+    if (kind === undefined) {
+      skippedKinds.add(value['kind']);
+      return undefined;
+    }
     const objects = found.get(kind) ?? new Map<unknown, object>();
     found.set(kind, objects);
     // A pod stays on its node, so a namesake on another one is another pod.
@@ -79,6 +85,7 @@ export async function readPoolObjects(call: Pick<Call, 'stdin' | 'stderr'>, path
     pods: all<Pod>('Pod'),
     budgets: all<PodDisruptionBudget>('PodDisruptionBudget'),
     gaps,
+    workloadKinds: withPodTemplate.filter((kind) => skippedKinds.has(kind)),
     leases: all('Lease'),
     volumes: all('PersistentVolume'),
     ...shootInfoIn(all<FileObject['value']>('ConfigMap')[0]?.['data']),

@@ -38,6 +38,8 @@ export interface ClusterObjects extends PoolObjects {
   readonly areLeasesHidden?: boolean;
   /** Why objects may be missing from files, such as "subfolders were skipped". */
   readonly gaps?: readonly string[];
+  /** Kinds such as Deployment that were in the files, and were left out. */
+  readonly workloadKinds?: readonly string[];
   /** The `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
   /** Which controller runs in each namespace, as far as its Leases show. */

@@ -131,4 +131,13 @@ describe('drain-check without a finding', () => {
     const result = await runCommand(['drain-check', '-f', folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, ...files })]);
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining(end) });
   });
+
+  it.each([
+    ['Deployment', ['note: skipping every Deployment; only Pods are checked, not their templates']],
+    ['Service', []],
+  ])('says if it skips a workload: %s', async (kind, notes) => {
+    const folder = folderWith({ 'nodes.yaml': node('a'), 'pods.yaml': pod, 'web.yaml': `kind: ${kind}\nmetadata: {name: web}\n` });
+    const { stderr } = await runCommand(['drain-check', '-f', folder]);
+    expect(stderr.split('\n').filter((line) => line.includes('skipping'))).toEqual(notes);
+  });
 });
