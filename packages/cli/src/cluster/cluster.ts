@@ -105,7 +105,8 @@ export async function refuseGarden(cluster: Cluster): Promise<void> {
 
 const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
   userAgent: `kubectl-inplace/${version}`,
-  fieldManager: 'kubectl-inplace',
+  // Flux removes the fields of every manager whose name begins with "kubectl" (fluxcd/pkg, ssa/patch.go), and with them a pause.
+  fieldManager: 'gardener-inplace-plugin',
   onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });
 

@@ -49,7 +49,7 @@ describe('select', () => {
       writes.push([resource.plural, fieldManager, userAgent.split('/')[0]]),
     );
     expect(await landscape.inplace('select', 'hand-1', '--yes')).toMatchObject({ code: 0, stdout: 'node/hand-1 selected\n' });
-    expect(writes).toEqual([['nodes', 'kubectl-inplace', 'kubectl-inplace']]);
+    expect(writes).toEqual([['nodes', 'gardener-inplace-plugin', 'kubectl-inplace']]);
   });
 
   it('does not select a node of an automatic pool', async () => {
