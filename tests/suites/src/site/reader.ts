@@ -22,6 +22,8 @@ export interface Reader {
   screenshot(name: string): Promise<void>;
 }
 
+export const screenshotPath = (name: string, width: number): string => join(repository, '.cache/site-screenshots', `${name}-${width}.png`);
+
 /** Uses the site in Chromium. Fails if the console shows an error, or if the browser asks for anything but a file of the site. */
 export async function readSite(url: string, { width, colorScheme }: Screen, work: (reader: Reader) => Promise<void>): Promise<void> {
   const chromium = findChromium({ install: false });
@@ -51,7 +53,7 @@ export async function readSite(url: string, { width, colorScheme }: Screen, work
       panel: (name) => page.getByRole('region', { name, exact: true }).innerText(),
       screenshot: async (name) => {
         await page.evaluate('scrollTo(0, 0)');
-        await page.screenshot({ path: join(repository, '.cache/site-screenshots', `${name}-${width}.png`), fullPage: true });
+        await page.screenshot({ path: screenshotPath(name, width), fullPage: true });
         expect({ name, fits: await fitsScreen() }).toEqual({ name, fits: true });
       },
     });

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { afterAll, beforeAll, describe, expect, jest, test } from '@jest/globals';
 import { followLinks, readPages, startSite } from './built-site.js';
 import { checkBadInput, checkExamples, checkOwnShoot, sendBadEvents, stepThroughUpdate } from './interactive-pages.js';
-import { type Reader, readSite, type Screen } from './reader.js';
+import { type Reader, readSite, type Screen, screenshotPath } from './reader.js';
 
 jest.setTimeout(1_200_000);
 
@@ -108,6 +108,38 @@ test('every sample of the manual is whole on a desktop', async () =>
     }
     expect(broken).toEqual([]);
   }));
+
+/** Runs in the browser: whether the element is on the screen, and no bar covers it. */
+const isInSight = (id: string): string => `{
+  const element = document.getElementById('${id}');
+  const { left, bottom } = element.getBoundingClientRect();
+  element.contains(document.elementFromPoint(left + 5, bottom - 20));
+}`;
+
+describe.each([
+  [360, 'menu'],
+  [1279, 'menu'],
+  [1280, 'menu'],
+  [1366, 'menu'],
+  [1399, 'menu'],
+  [1400, 'outline'],
+])('at %i pixels', (width, form) => {
+  test(`the ${form} leads to a heading of the page`, async () =>
+    readSite(await site.url, { ...desktop, width }, async ({ page, open }) => {
+      await open('control/health.html');
+      const menu = page.getByRole('button', { name: 'On this page' });
+      const outline = page.locator('.VPDocAsideOutline');
+      await page.locator('.VPDocAsideOutline.has-outline').waitFor({ state: 'attached' });
+      expect({ menu: await menu.isVisible(), outline: await outline.isVisible() }).toEqual({ menu: false, outline: false, [form]: true });
+      if (form === 'menu') await menu.click();
+      const link = page.locator('.outline-link:visible', { hasText: 'Unhealthy nodes' });
+      // A trial click waits until the menu has opened. A picture of the full page would close it again.
+      await link.click({ trial: true });
+      await page.screenshot({ path: screenshotPath('outline', width) });
+      await link.click();
+      await page.waitForFunction(isInSight('unhealthy-nodes'));
+    }));
+});
 
 test('every page of the manual fits a phone', async () =>
   readSite(await site.url, phone, async ({ open, fitsScreen }) => {
