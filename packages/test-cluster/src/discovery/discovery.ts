@@ -61,5 +61,6 @@ function resourceEntries({ plural, kind, namespaced, shortNames, categories, sub
 const subresourceKind = (kind: string, subresource: string): object => {
   if (subresource === 'eviction') return { group: 'policy', version: 'v1', kind: 'Eviction', verbs: ['create'] };
   if (subresource === 'binding') return { kind: 'Binding', verbs: ['create'] };
+  if (subresource === 'scale') return { group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: ['get', 'patch', 'update'] };
   return { kind, verbs: ['get', 'patch', 'update'] };
 };

@@ -51,6 +51,7 @@ function stepsOf(path: string): readonly string[] {
 export function verbOf(method: string, { resource, namespace, name, subresource }: Target, query: URLSearchParams): Verb {
   const isCollection = name === undefined;
   if (method !== 'POST' && ['eviction', 'binding'].includes(subresource ?? '')) throw methodNotAllowed();
+  if (method === 'DELETE' && subresource === 'scale') throw methodNotAllowed();
   switch (method) {
     case 'GET':
     case 'HEAD':

@@ -15,6 +15,7 @@ export interface Traits {
 }
 
 const workload: Traits = { status: true, generation: true, categories: ['all'] };
+const scalable: Traits = { ...workload, subresources: ['scale'] };
 
 /** By `group/plural`. A resource that is not here is a custom one. */
 export const builtInTraits: Readonly<Record<string, Traits>> = {
@@ -30,10 +31,10 @@ export const builtInTraits: Readonly<Record<string, Traits>> = {
   'events.k8s.io/events': { uncollected: true, shortNames: ['ev'] },
   'coordination.k8s.io/leases': { conditionalOnly: true },
   'policy/poddisruptionbudgets': { status: true, generation: true, conditionalOnly: true, shortNames: ['pdb'] },
-  'apps/deployments': { ...workload, shortNames: ['deploy'] },
-  'apps/replicasets': { ...workload, shortNames: ['rs'] },
+  'apps/deployments': { ...scalable, shortNames: ['deploy'] },
+  'apps/replicasets': { ...scalable, shortNames: ['rs'] },
   'apps/daemonsets': { ...workload, shortNames: ['ds'] },
-  'apps/statefulsets': { ...workload, shortNames: ['sts'] },
+  'apps/statefulsets': { ...scalable, shortNames: ['sts'] },
   'storage.k8s.io/volumeattachments': { status: true, conditionalOnly: true, statusWriteKeeps: 'all-but-status' },
   'resource.k8s.io/resourceslices': { generation: true },
   'certificates.k8s.io/certificatesigningrequests': { status: true, subresources: ['approval'], shortNames: ['csr'] },

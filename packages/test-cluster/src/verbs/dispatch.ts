@@ -9,12 +9,14 @@ import { remove, removeCollection } from './delete.js';
 import { get } from './get.js';
 import { list } from './list.js';
 import { patch } from './patch.js';
+import { scale } from './scale.js';
 import { update } from './update.js';
 
 /** Carries out every verb but watch. `staleAt` is an older revision to answer reads from (a fault). */
 export async function dispatch(context: ServerContext, request: ApiRequest, staleAt?: number): Promise<Answer> {
   checkTimeout(request.query);
   checkWriteOptions(request);
+  if (request.subresource === 'scale') return scale(context, request, staleAt);
   switch (request.verb) {
     case 'get':
       return get(context, request, staleAt);

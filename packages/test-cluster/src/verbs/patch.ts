@@ -13,7 +13,7 @@ type Patcher = (target: JsonObject) => JsonObject;
 
 export async function patch(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const { resource } = request;
-  const apply = patcherFor(resource, request.contentType, () => parsePatch(request.body));
+  const apply = patcherOf(request);
   return storeUpdate(context, request, { verb: 'patch', incoming: ({ object }) => outcomeOf(resource, apply(object)) });
 }
 
@@ -28,19 +28,19 @@ function outcomeOf(resource: ResourceDefinition, patched: JsonObject): JsonObjec
 }
 
 /** What is no JSON is refused at once; whether it is a patch is asked only once there is an object. */
-function patcherFor(resource: ResourceDefinition, contentType: string, body: () => unknown): Patcher {
+export function patcherOf({ resource, contentType, body }: ApiRequest): Patcher {
   switch (contentType) {
     case 'application/json-patch+json': {
-      const operations = body();
+      const operations = parsePatch(body);
       return (target) => jsonPatch(target, listOf(operations));
     }
     case 'application/merge-patch+json': {
-      const changes = body();
+      const changes = parsePatch(body);
       return (target) => mergePatch(target, objectOf(changes)) as JsonObject;
     }
     case 'application/strategic-merge-patch+json': {
       if (!resource.isBuiltIn) throw refusedMediaType(contentType, resource);
-      const changes = body();
+      const changes = parsePatch(body);
       // It merges into a typed object, whose kind nothing changes.
       const { kind } = resource;
       return (target) => ({ ...strategicMergePatch(kind, target, objectOf(changes)), apiVersion: apiVersionOf(resource), kind });
