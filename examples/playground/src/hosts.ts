@@ -1,16 +1,21 @@
-// Stand-ins for hosts with our agent. They speak its protocol, but run no command of any pool.
+// Stand-ins for hosts. Each has an installed kernel and a running one.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type InPlacePool, marks, type Node, resources } from '@gardener-inplace/api';
-import { nameOf } from '@gardener-inplace/api/helpers';
+import { type InPlacePool, type Node, type Pod, resources } from '@gardener-inplace/api';
+import { annotationsOf, nameOf } from '@gardener-inplace/api/helpers';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { assignmentOf, hostReportOf, mayStart, type Order, orderOf, orderView } from '@gardener-inplace/node-state/agent';
 import { type Kubelets, memoryHost } from '@gardener-inplace/simulation';
+import { createAgent } from './agent.js';
 
-/** The annotation of a Node that stands for the newest kernel in its /boot. One that ends with `-broken` does not boot. */
+/** The annotation of a Node that stands for the newest kernel in its /boot. */
 const installedKernel = 'playground/kernel';
 
 const firstKernel = '6.12.1';
 const pauseMilliseconds = 200;
+
+function podBehaviorOn(kernel: string) {
+  const crashes = ({ metadata }: Pod): boolean => kernel.endsWith('-crashing') && metadata?.labels?.['app'] === 'web';
+  return (pod: Pod) => (crashes(pod) ? 'crash-looping' : 'healthy');
+}
 
 /** Registers a host, and keeps its agent going until the signal aborts. */
 export async function runHost(name: string, client: KubeClient, kubelets: Kubelets, signal: AbortSignal): Promise<void> {
@@ -19,34 +24,18 @@ export async function runHost(name: string, client: KubeClient, kubelets: Kubele
   const metadata = { name, labels: { 'kubernetes.io/hostname': name }, annotations: { [installedKernel]: firstKernel } };
   kubelets.join({ metadata, status: { allocatable, capacity: allocatable } }, host);
   let running = firstKernel;
-  let order: Order | undefined;
+  const nextStep = createAgent();
   const patch = (body: object, subresource?: 'status') =>
     client.patch(resources.nodes, { name }, { type: 'merge', body }, { signal, ...(subresource && { subresource }) });
-  /** An order is over when it has nothing left to write. */
-  const send = (body: object | undefined) => (body === undefined ? (order = undefined) : patch(body));
 
   async function act(node: Node, pools: readonly InPlacePool[]): Promise<unknown> {
-    const installed = node.metadata?.annotations?.[installedKernel] ?? running;
-    const { revision, isClaimed } = assignmentOf(node, pools);
-    const [state, shown, { bootID }, now] = [
-      installed === running ? 'up-to-date' : 'outdated',
-      hostReportOf(node),
-      await host.facts(),
-      new Date().toISOString(),
-    ];
     if (node.status?.nodeInfo?.kernelVersion !== running) return patch({ status: { nodeInfo: { kernelVersion: running } } }, 'status');
-    if (revision !== undefined && (shown?.revision !== revision || shown.state !== state))
-      return patch({ metadata: { annotations: { [marks.hostReport]: JSON.stringify({ revision, state, at: now, agentLevel: 2 }) } } });
-    if (isClaimed && mayStart(node)) order ??= orderOf(node, { now, bootID });
-    if (order === undefined) return undefined;
-    const { isRecorded, isWithdrawn, due, recordPatch, endPatch } = orderView(node, order);
-    if (!isRecorded) return send(recordPatch());
-    if (order.attempt.bootID === bootID && due === 'result' && !isWithdrawn) {
-      await host.reboot({ milliseconds: 1500, signal });
-      return (running = installed.endsWith('-broken') ? running : installed);
-    }
-    const message = `STILL_OUTDATED: after the update, upToDate: exit status 1, output: runs ${running} instead of ${installed}`;
-    return send(endPatch(now, state === 'outdated' ? message : undefined));
+    const installed = annotationsOf(node)[installedKernel] ?? running;
+    const { bootID } = await host.facts();
+    const step = nextStep(node, pools, { running, installed, bootID, now: new Date().toISOString() });
+    if (step !== 'reboot') return step && patch(step);
+    if (!installed.endsWith('-broken')) running = installed;
+    return host.reboot({ milliseconds: 1500, facts: { podBehavior: podBehaviorOn(running) }, signal });
   }
 
   while (!signal.aborted) {

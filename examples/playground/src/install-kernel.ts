@@ -4,7 +4,8 @@ import { installKernel } from './hosts.js';
 const usage = `usage: install-kernel VERSION
 
 Installs a kernel on the hosts of the playground, which then ask for a reboot.
-A version that ends with -broken does not boot, and the host falls back to its former kernel.`;
+A version that ends with -broken does not boot, and the host falls back to its former kernel.
+A version that ends with -crashing boots, but the application web crashes on it.`;
 
 async function main([version = '', ...others]: readonly string[]): Promise<void> {
   if (!/^\d[\w.+-]{0,62}$/.test(version) || others.length > 0) throw new Error('give one version, such as 6.12.2');

@@ -5,8 +5,10 @@ import { findCondition, isReady } from '@gardener-inplace/api/helpers';
 import { runInPlacePools } from '@gardener-inplace/controller';
 import type { KubeClient, Logger } from '@gardener-inplace/kube-runtime';
 import { startKubelets, startScheduler, startWorkloads, type Workload } from '@gardener-inplace/simulation';
+import type { TestCluster } from '@gardener-inplace/test-cluster';
 import { runHost } from './hosts.js';
 import type { Scene } from './scene.js';
+import { skipTimeOnRequest } from './skip-time.js';
 
 const [names, labels, replicas] = [['metal-1', 'metal-2', 'metal-3', 'metal-4'], { app: 'web' }, 4];
 
@@ -15,7 +17,7 @@ const pool: InPlacePool = {
   spec: { nodeSelector: {}, upToDate: ['runs-newest-kernel'], reboot: 'Always', policy: { canary: 1, soak: '5s', maxUnavailable: 2 } },
 };
 
-export const plainScene = (client: KubeClient, log: Logger): Scene => ({
+export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger): Scene => ({
   namespace: 'default',
   control: (recorder, signal) => runInPlacePools({ client, namespace: 'default', log, recorder }, signal),
 
@@ -25,6 +27,7 @@ export const plainScene = (client: KubeClient, log: Logger): Scene => ({
       kubelets.stopped,
       startScheduler({ client, log, features: { version: '1.36.2' } }, signal).stopped,
       startWorkloads({ client, log }, signal).stopped,
+      skipTimeOnRequest(cluster, signal),
       ...names.map((name) => runHost(name, client, kubelets, signal)),
     ]);
   },

@@ -43,7 +43,7 @@ export async function startPlayground({ nodesOnly, noController, inPlacePool }: 
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'playground', fieldManager: 'playground' });
   const stopping = new AbortController();
   const handOver = new AbortController();
-  const scene = inPlacePool ? plainScene(client, log) : await shootScene(cluster, client);
+  const scene = inPlacePool ? plainScene(cluster, client, log) : await shootScene(cluster, client);
   const recorder = createEventRecorder({ client, reportingController: 'inplace.gardener.cloud/playground' });
   const controller = scene.control(recorder, handOver.signal).then(() => recorder.stop(handOver.signal));
   const running = Promise.all([controller, scene.surround(stopping.signal)]);
