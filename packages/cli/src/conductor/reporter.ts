@@ -112,18 +112,19 @@ export class Reporter {
     }
 
     const now = nowOf(this.call);
-    const progress = {
+    // A log shows the forecast only when the counts have changed.
+    const progress = (): Progress => ({
       pool: snapshot.pool,
       plan,
       advice,
       now,
       timeZone: this.policy.timeZone,
       forecast: this.forecastOf(plan, snapshot, now),
-    };
-    if (stdout.isTTY) return this.view.update(progressView(progress, heightOf(stdout), stdout.columns || 80));
+    });
+    if (stdout.isTTY) return this.view.update(progressView(progress(), heightOf(stdout), stdout.columns || 80));
     const counts = countsOf(plan);
     const wait = plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice);
-    if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress)].join('; '));
+    if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress())].join('; '));
     if (this.isNew('wait', wait)) this.log(wait);
   }
 
