@@ -3,7 +3,7 @@ import { comparisons } from './comparisons.js';
 import { planRow } from './comparisons/pool-plan.js';
 import { featureMemory, memoryRow } from './comparisons/feature-memory.js';
 import { chartRow, chartSizes } from './controller-memory/chart-sizes.js';
-import { conductorCost, conductorRows } from './controller-memory/conductor-cost.js';
+import { conductorCost, conductorRows, conductorTime, conductorTimeRow } from './controller-memory/conductor-cost.js';
 import { controllerMemory, controllerMemoryRow } from './controller-memory/controller-memory.js';
 import { plainNodeRows, plainNodes } from './controller-memory/plain-nodes.js';
 import { rolloutTimeRow, rolloutTimes, timesAgainstWork, totalWorkRow } from './rollout-time.js';
@@ -82,6 +82,7 @@ const measurements: readonly (readonly [readonly string[], boolean, Measurement]
   [['fleet'], isLong, fleet],
   [[controllerMemoryRow], hasProc, controllerMemory],
   [Object.values(conductorRows), hasProc, conductorCost],
+  [[conductorTimeRow], hasProc, conductorTime],
   [Object.values(plainNodeRows), hasProc, plainNodes],
   [[chartRow], hasProc, chartSizes],
   [[idleAgentRow], hasProc, idleAgent],

@@ -11,12 +11,12 @@ export interface LargeCluster {
   readonly store: TestCluster['store'];
   readonly onWrite: TestCluster['onWrite'];
   readonly kubeconfig: string;
+  /** Streams a copy of every event of the pod watch. It does not count as a watch. */
+  readonly watchCopyUrl: string;
   /** How many pod watches have been opened: one after each complete list. */
   watches(): number;
   /** How many requests have arrived. */
   requests(): number;
-  /** The pod as the server sends it. */
-  podOf(index: number): Pod;
   /** Makes a pod unready. */
   changePod(index: number): Promise<void>;
   /** Ends the pod watch with 410, which forces a new list. That list's continue token expires once, on the last page. */
@@ -24,6 +24,7 @@ export interface LargeCluster {
   stop(): Promise<void>;
 }
 
+const watchCopyPath = '/watch-copy';
 const expired = { kind: 'Status', status: 'Failure', code: 410, reason: 'Expired', message: 'too old resource version' };
 
 function paddedPod(index: number, nodes: number, podBytes: number): Pod {
@@ -45,9 +46,15 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
 
   const evicted = new Set<number>();
   const watches: ServerResponse[] = [];
+  let watchCopy: ServerResponse | undefined;
   let isTokenExpiring = false;
   let requests = 0;
-  const send = (type: string, object: object) => watches.at(-1)?.write(`${JSON.stringify({ type, object })}\n`);
+  let version = 2_000_000;
+  const send = (type: string, object: object): boolean | undefined => {
+    const line = `${JSON.stringify({ type, object })}\n`;
+    watchCopy?.write(line);
+    return watches.at(-1)?.write(line);
+  };
   const page = (from: number, limit: number): object => {
     const indexes = Array.from({ length: Math.min(limit, pods - from) }, (_, offset) => from + offset);
     const items = indexes.filter((index) => !evicted.has(index)).map((index) => podOf(index));
@@ -63,6 +70,9 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
       evicted.add(Number(eviction[1]));
       send('DELETED', podOf(Number(eviction[1])));
       response.end('{}');
+    } else if (pathname === watchCopyPath) {
+      watchCopy = response;
+      response.flushHeaders();
     } else if (pathname !== '/api/v1/pods' || searchParams.has('fieldSelector')) {
       const onward = forward(cluster.url + pathname + search, { method: request.method, headers: request.headers }, (answer) => {
         response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
@@ -78,19 +88,20 @@ export async function startLargeCluster(nodes: number, pods: number, podBytes: n
     } else response.end(JSON.stringify(page(from, limit)));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 
   return {
     store,
     onWrite: (listener) => cluster.onWrite(listener),
-    kubeconfig: cluster.kubeconfig().replaceAll(cluster.url, `http://127.0.0.1:${(server.address() as AddressInfo).port}`),
+    kubeconfig: cluster.kubeconfig().replaceAll(cluster.url, url),
+    watchCopyUrl: url + watchCopyPath,
     watches: () => watches.length,
     requests: () => requests,
-    podOf,
     changePod: async (index) => {
       if (evicted.has(index)) return;
       const pod = podOf(index);
       const status = { ...pod.status, conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: new Date().toISOString() }] };
-      const changed = { ...pod, metadata: { ...pod.metadata, resourceVersion: String(2_000_000 + index) }, status };
+      const changed = { ...pod, metadata: { ...pod.metadata, resourceVersion: String((version += 1)) }, status };
       if (send('MODIFIED', changed) === false) await once(watches.at(-1)!, 'drain');
     },
     expire: () => {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Row } from '../row.js';
 import { createMemoryLimit } from './memory-limit.js';
@@ -12,7 +12,7 @@ export interface LimitedProgram {
   until(step: string, isDone: () => boolean): Promise<void>;
   /** Its peak memory so far, against the limit. */
   peak(name: string, input: string): Row;
-  /** The processor time that it has used, in steps of 10 ms. */
+  /** The processor time that its threads have used. */
   cpuMicroseconds(): number;
   stop(): Promise<void>;
 }
@@ -49,8 +49,9 @@ export function startLimitedProgram(words: readonly string[], nodeOptions: strin
       };
     },
     cpuMicroseconds() {
-      const [user = 0, system = 0] = read('stat').split(') ').at(-1)!.split(' ').slice(11, 13).map(Number);
-      return (user + system) * 10_000;
+      // `stat` has the sum of all threads, but only in steps of 10 ms.
+      const nanoseconds = readdirSync(`/proc/${child.pid}/task`).map((thread) => Number.parseInt(read(`task/${thread}/schedstat`), 10));
+      return nanoseconds.reduce((sum, each) => sum + each) / 1000;
     },
     async stop() {
       child.kill('SIGKILL');

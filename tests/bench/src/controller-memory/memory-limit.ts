@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -13,7 +14,7 @@ export interface MemoryLimit {
 export function createMemoryLimit(bytes: number): MemoryLimit | undefined {
   const own = /^\d+:memory:(.*)$/m.exec(readFileSync('/proc/self/cgroup', 'utf8'))?.[1];
   if (own === undefined) return undefined;
-  const group = join('/sys/fs/cgroup/memory', own, `gardener-inplace-bench-${process.pid}`);
+  const group = join('/sys/fs/cgroup/memory', own, `gardener-inplace-bench-${randomUUID()}`);
   try {
     mkdirSync(group);
   } catch {
