@@ -1,6 +1,7 @@
 import { type Condition, type Pod, type PodDisruptionBudget, resolveIntOrPercent } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { memoized, podName } from '../objects/helpers.js';
+import { countPodsHelp, openingHelp } from './budget-help.js';
 import { matcherOf } from './matcher.js';
 import { staysBecause } from './pods.js';
 
@@ -57,33 +58,43 @@ export function evictionBlocker(pod: Pod, budgets: readonly PodDisruptionBudget[
   return {
     ...about,
     code: isImpossible(budget) ? 'IMPOSSIBLE_BUDGET' : 'BUDGET_USED_UP',
-    detail: `its disruption budget allows no ${lasting === undefined ? 'further eviction now' : `eviction ${lasting.why}`}`,
-    help: isUnready(pod)
-      ? [unreadyHelp, ...(lasting ? [lasting.help] : [])].join(', and ')
-      : (lasting?.help ?? 'get the other pods of the PodDisruptionBudget ready again'),
+    detail: `its disruption budget allows no ${lasting === undefined ? 'further eviction now' : `eviction ${lasting}`}`,
+    help: refusalHelp(pod, budget),
   };
 }
 
 const unreadyHelp = "the pod itself is not ready, so repair it or set the PodDisruptionBudget's unhealthyPodEvictionPolicy to AlwaysAllow";
 
+function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
+  const change = lastingRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
+  if (isUnready(pod)) return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
+  if (change === undefined) return 'get the other pods of the PodDisruptionBudget ready again';
+  const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
+  return currentHealthy < expectedPods ? `${change}; also get its other pods ready again` : change;
+}
+
+/** Rook, for one, closes budgets on purpose, so the advice does not begin with overruling an operator. */
+function changeHelp(pod: Pod, budget: PodDisruptionBudget): string {
+  if (syncFailure(budget.status) !== undefined || expectsNoPods(budget)) return countPodsHelp;
+  return `unless an operator manages the PodDisruptionBudget and opens it during the drain, ${openingHelp(pod, budget)}`;
+}
+
 export const isUnready = ({ status }: Pod): boolean =>
   status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status !== 'True') === true;
 
-/** Why a budget will allow no eviction even after its pods have recovered. `why` completes "allows no eviction". */
-export function lastingRefusal(budget: PodDisruptionBudget): { readonly why: string; readonly help: string } | undefined {
+/** Why a budget will allow no eviction even after its pods have recovered. It completes "allows no eviction". */
+export function lastingRefusal(budget: PodDisruptionBudget): string | undefined {
   const failure = syncFailure(budget.status);
-  if (failure !== undefined)
-    return {
-      why: `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`,
-      help: 'use minAvailable with a whole number',
-    };
+  if (failure !== undefined) return `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`;
+  if (expectsNoPods(budget)) return 'because its limit needs a number of replicas, and no controller states one';
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
   if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) return undefined;
-  return {
-    why: 'even with all pods healthy',
-    help: 'an operator that manages the PodDisruptionBudget may allow the eviction during the drain; otherwise add replicas',
-  };
+  return 'even with all pods healthy';
 }
+
+/** With `maxUnavailable` or a percentage, pods without a controller are not counted as expected (`getExpectedScale`, disruption.go). */
+const expectsNoPods = (budget: PodDisruptionBudget): boolean =>
+  allowedBy(budget) === 0 && budget.status?.expectedPods === 0 && (budget.status.currentHealthy ?? 0) > 0;
 
 /** kube-apiserver evicts pending, finished and terminating pods without checking their budgets (`canIgnorePDB`, eviction.go). */
 export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>

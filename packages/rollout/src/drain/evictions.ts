@@ -1,6 +1,7 @@
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { controllerOf, countOf, isTerminating, memoized, nameOf, podName } from '../objects/helpers.js';
+import { openingHelp } from './budget-help.js';
 import {
   allowedBy,
   asksBudgets,
@@ -84,23 +85,23 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
       !toleratesCordon(each) &&
       !searches.some((hostsOf) => hostsOf(each).some((host) => host !== name && !away?.has(host))) &&
       !hasUnseenHosts(budget);
+    const isTied = (each: Pod): boolean => claimsOf(each).some((claim) => tiedClaims(node).has(claim));
     const isStranded = (each: Pod, away?: ReadonlySet<string>): boolean =>
-      isReplaced(each) &&
-      (claimsOf(each).some((claim) => tiedClaims(node).has(claim)) || (hasLimit?.(name) !== true && lacksHost(each, away)));
-    const deadlock = (detail: string): DrainBlocker => ({
+      isReplaced(each) && (isTied(each) || (hasLimit?.(name) !== true && lacksHost(each, away)));
+    const deadlock = (detail: string, remedy: string): DrainBlocker => ({
       code: 'IMPOSSIBLE_BUDGET',
       pod: podName(pod),
       budgets: [budgetName(budget)],
       detail,
-      help: addHost,
+      help: `${remedy}; in an InPlacePool, drainPodSelector can let the pod stay`,
     });
     if (most === 0) {
       // An operator may open the budget of a pod that cannot move, but not without another node to take over.
       const isKnown = otherNodes !== undefined || controllerOf(pod)?.kind === 'ReplicaSet';
       const isAlone = isKnown && isReplaced(pod) && lacksHost({ spec: { tolerations: pod.spec?.tolerations ?? [] } });
-      return isAlone
-        ? { ...eviction, deadlock: deadlock('its disruption budget allows no eviction, and no other node could take over') }
-        : eviction;
+      if (!isAlone) return eviction;
+      const detail = 'its disruption budget allows no eviction, and no other node could take over';
+      return { ...eviction, deadlock: deadlock(detail, `${addHost}, then ${openingHelp(pod, budget)}`) };
     }
     const { deadlocks, at } = drainNoteOf(node, drainSince?.(name) ?? '');
     const wasDeadlocked = deadlocks?.includes(budgetName(budget)) === true;
@@ -110,12 +111,15 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     const isDeadlocked = isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
     const needed = (away: ReadonlySet<string>): number =>
       isStranded(pod, away) ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away)) : 1;
+    if (!isDeadlocked) return { ...eviction, room: needed };
+    const detail = `its disruption budget lets ${most} of its pods be unavailable, but more than that fit on no other node`;
+    const stranded = countOf(siblings, (each) => isStranded(each));
+    const relax = `let the PodDisruptionBudget allow ${Math.max(stranded, most + 1)} unavailable pods`;
     return {
       ...eviction,
-      room: (away) => Math.min(isDeadlocked ? most : Infinity, needed(away)),
-      deadlock: isDeadlocked
-        ? deadlock(`its disruption budget lets ${most} of its pods be unavailable, but more than that fit on no other node`)
-        : undefined,
+      room: (away) => Math.min(most, needed(away)),
+      // No other node can mount a volume that is tied to this one.
+      deadlock: deadlock(detail, isTied(pod) ? relax : `${addHost}, or ${relax}`),
     };
   }
 
@@ -125,8 +129,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
   };
 }
 
-const addHost =
-  "add or uncordon a node that fits the pod's selectors, tolerations and volumes; in an InPlacePool, drainPodSelector can let it stay";
+const addHost = "add or uncordon a node that fits the pod's selectors, tolerations and volumes";
 
 export const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean =>
   asksBudgets(pod) && (budgets.length > 1 || budgets.some((budget) => !passesUnready(pod, budget)));

@@ -1,6 +1,7 @@
 import type { Pod, PodDisruptionBudget, PodVolume } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf } from '../objects/helpers.js';
+import { openingHelp } from './budget-help.js';
 import { type DrainBlocker, evictionBlocker, lastingRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
 import { doNotDisturbMark } from './pods.js';
@@ -15,7 +16,8 @@ export interface DrainRisk {
   readonly kind:
     /**
      * Blocks: the pod's PodDisruptionBudget never allows an eviction, cannot be computed, or needs a replacement pod that no other node
-     * can run. Only delays if an operator could move the pod. Fix: Add replicas or nodes, or relax the PodDisruptionBudget.
+     * can run. Only delays if an operator could move the pod. Fix: Relax the PodDisruptionBudget, or add the node that is missing.
+     * More replicas help only with a `minAvailable` below 100%.
      */
     | 'IMPOSSIBLE_BUDGET'
     /** Blocks: several PodDisruptionBudgets cover the pod, so every eviction fails. Fix: Change their selectors. */
@@ -117,9 +119,9 @@ const budget: Check = (pod, facts) => {
       kind,
       effect: 'delays',
       detail: `${refuses} until its operator lets the pod go`,
-      help: 'most operators do so during the drain',
+      help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budgets[0]!)}`,
     };
-  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting.why}${end}`, help };
+  if (lasting !== undefined) return { kind: 'IMPOSSIBLE_BUDGET', effect: 'blocks', detail: `${refuses} ${lasting}${end}`, help };
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 

@@ -177,16 +177,22 @@ export const blockerCodes = {
   ),
   IMPOSSIBLE_BUDGET: person(
     'a PodDisruptionBudget allows no eviction although its pods are healthy',
-    'wait for its operator, or add replicas',
+    'unless its operator opens it during the drain, relax the PodDisruptionBudget',
   ),
   SEVERAL_BUDGETS: person(
     'several PodDisruptionBudgets cover a pod',
     'change the selectors so that only one PodDisruptionBudget covers the pod',
   ),
-  EVICTION_BLOCKED: wait('a PodDisruptionBudget or a webhook refused an eviction', 'the eviction is retried'),
+  EVICTION_BLOCKED: wait(
+    'a PodDisruptionBudget or a webhook refused an eviction',
+    'the eviction is retried; if this lasts, check what refuses it',
+  ),
   EVICTION_THROTTLED: wait('the API server asked to slow down', 'the eviction is retried after the delay that the server requested'),
   EVICTION_FORBIDDEN: person('the controller may not evict pods', 'allow the controller to create pods/eviction'),
-  EVICTION_ERROR: wait('an eviction failed with an unexpected error', 'the eviction is retried'),
+  EVICTION_ERROR: wait(
+    'an eviction failed with an unexpected error',
+    'the eviction is retried; if this lasts, repair what the error names',
+  ),
   FINALIZER: wait('a finalizer keeps a pod from being deleted', 'check that the controller responsible for it is running'),
   LONG_GRACE_PERIOD: wait('a pod may take long to terminate', 'allow for that time'),
   NODE_UNREACHABLE: wait('the node does not respond, so its pods may still be running', 'repair it, or power it off'),

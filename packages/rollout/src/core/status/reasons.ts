@@ -1,17 +1,23 @@
+import type { Pod } from '@gardener-inplace/api';
 import { isDenial } from '@gardener-inplace/node-state/internal';
+import { makeRoomHelp } from '../../drain/budget-help.js';
 import { causeOf } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
 import { lastingBlocker } from '../../drain/override.js';
 import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
+import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
 import { advice, because, blocked, type Blocker, type BlockerCode, retryAdvice } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { shownTime, timeoutOf, timestamp } from '../../objects/time.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
+import { unplacedClause } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
+import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/kept-slots.js';
 import { awaitedTrial, whyUnwanted } from '../steps/call-off.js';
@@ -113,10 +119,18 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   const refused = plan.force === undefined ? refusal : undefined;
   const blamed = blamedPod(rollout, stuck);
   const blocker = plan.force === undefined ? blamed?.eviction?.blocker : undefined;
-  if (blocker !== undefined) return blocked(blocker.code, `${whyStuck(rollout, blamed!, refused)}${end}`, ordinary ?? blocker);
+  if (blocker !== undefined) {
+    const help = unplacedClause(rollout, blamed!.eviction) === '' ? blocker.help : makeRoomHelp;
+    return blocked(blocker.code, `${whyStuck(rollout, blamed!, refused)}${end}`, ordinary ?? { help });
+  }
   if (refused !== undefined) {
     const code = isDenial(refused.detail) ? refusals.blocked : (own(refusals, refused.outcome) ?? refusals.error);
     return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);
+  }
+  const returned = returnedPod(rollout, each);
+  if (returned !== undefined) {
+    const help = 'remove spec.nodeName from its workload, or let its pods tolerate the cordon';
+    return blocked('PODS_LEAVING', `pod ${podName(returned)}: it came back despite the cordon${end}`, { help });
   }
   if (plan.evict.length > 0) return blocked('DRAIN', `${podsAre(plan.evict.length)} evicted next`);
   const deleted = plan.end.length + plan.remove.length;
@@ -132,6 +146,14 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
     return blocked('PODS_LEAVING', `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`);
   const [volume = ''] = plan.volumes;
   return blocked('VOLUMES', `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`);
+}
+
+/** A pod that has to leave although it was created after the cordon. The scheduler does not place such a pod, so its workload did. */
+function returnedPod({ podsOn, disruptions }: RolloutContext, each: RolloutNode): Pod | undefined {
+  const since = drainStartOf(each);
+  const cordonedAt = Date.parse(since ?? '') + clocksDifferByMilliseconds;
+  const leaving = podsToDrain(selectedPods(podsOn(each.name), disruptions.facts.podSelector), since);
+  return leaving.find(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? '') > cordonedAt);
 }
 
 /** Throttling and missing permissions must not be blamed on a disruption budget. */

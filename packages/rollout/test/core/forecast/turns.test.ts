@@ -109,5 +109,5 @@ it('a budget that never allows a drain is named, without advice to force it', ()
   };
   const pods = [pod('db', 'node-01', { metadata: { labels: { app: 'db' } }, status: { conditions: [{ type: 'Ready', status: 'True' }] } })];
   const { nodes } = planRollout({ ...poolBeforeUpdate(pool), pods, budgets: [budget] }, {}, { now: '2026-11-30T12:00:00Z' });
-  expect(nodes.find(({ name }) => name === 'node-01')?.reason).toMatch(/default\/db.*otherwise add replicas$/);
+  expect(nodes.find(({ name }) => name === 'node-01')?.reason).toMatch(/default\/db.*maxUnavailable to 1 and accept an outage$/);
 });

@@ -60,6 +60,8 @@ describe('under machine-controller-manager', () => {
 
   it('a blocking budget is named before the node is a candidate', () => {
     const snapshot = { ...poolBeforeUpdate({ nodes: 1 }), pods: [pod('node-01')], budgets: [budget(2, 0)] };
-    expect(explain({ ...snapshot, leader }, {}, '2026-12-01T12:00:00Z').nodes[0]?.detail).toMatch(/shop\/web-node-01.*add replicas/);
+    expect(explain({ ...snapshot, leader }, {}, '2026-12-01T12:00:00Z').nodes[0]?.detail).toMatch(
+      /shop\/web-node-01.*run at least 3 replicas/,
+    );
   });
 });

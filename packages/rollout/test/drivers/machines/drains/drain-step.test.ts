@@ -51,7 +51,7 @@ describe('draining', () => {
     expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]).toMatchObject({
       waitsFor: 'EVICTION_BLOCKED',
       detail:
-        'pod default/web: disruption budget default/web; without progress, the drain is canceled at 2026-11-30T14:00:00Z; the eviction is retried',
+        'pod default/web: disruption budget default/web; without progress, the drain is canceled at 2026-11-30T14:00:00Z; the eviction is retried; if this lasts, check what refuses it',
     });
     pool.pass(10);
     pool.settle();

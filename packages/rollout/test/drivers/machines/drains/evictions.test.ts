@@ -124,9 +124,9 @@ describe('drains', () => {
   it.each([
     ['forbidden', 'EVICTION_FORBIDDEN', 'allow the controller to create pods/eviction'],
     ['throttled', 'EVICTION_THROTTLED', 'the eviction is retried after the delay that the server requested'],
-    ['blocked', 'EVICTION_BLOCKED', 'the eviction is retried'],
+    ['blocked', 'EVICTION_BLOCKED', 'the eviction is retried; if this lasts, check what refuses it'],
     ['several-budgets', 'SEVERAL_BUDGETS', 'change the selectors so that only one PodDisruptionBudget covers the pod'],
-    ['error', 'EVICTION_ERROR', 'the eviction is retried'],
+    ['error', 'EVICTION_ERROR', 'the eviction is retried; if this lasts, repair what the error names'],
   ] as const)('an eviction answered with `%s` makes no node ready, and is told by a reason of its own', (outcome, waitsFor, help) => {
     const pool = drive(refusing(outcome, 'no'));
     pool.settle();
