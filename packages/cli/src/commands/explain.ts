@@ -111,15 +111,16 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
       const names = same.map(({ node, missingNode = node }) => missingNode);
       return `  ${reasonOf(same[0])}: ${listed(same.map(displayName), limit)}: ${shortSentence(sentenceOf(blocker, advice, names), blocker)}`;
     });
+  const reasons = grouped(nodes, reasonOf).flatMap((sameCode) => bounded(reasonLines(sameCode)));
   return [
     `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
     ...versionLines((part) => poolVersionText(reported, part), reported),
-    ...[...needLines(reported), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
+    ...[...needLines(reported, [], reasons), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
     ...bounded([...joinedWarnings(warnings, limit).map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
-    ...grouped(nodes, reasonOf).flatMap((sameCode) => bounded(reasonLines(sameCode))),
+    ...reasons,
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
     ...bounded(nextSteps(report)),
   ];
@@ -144,7 +145,7 @@ function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transit
     `  ${reasonLine(report)}`,
     ...(until === undefined ? [] : [`  until: ${until}`]),
     ...podProblemLines(pool, report).map((line) => `  ${line}`),
-    ...needLines(pool, [report]).map((line) => `  its pool ${line}`),
+    ...needLines(pool, [report], [reasonLine(report)]).map((line) => `  its pool ${line}`),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...stagingOfNode(report).map((line) => `  ${line}`),
     ...versionLines((part) => nodeVersionText(report, pool, part), pool, [report]),

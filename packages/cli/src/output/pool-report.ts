@@ -42,12 +42,21 @@ function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { comman
 /** A wait that needs manual action has lasted too long. */
 export const adviceForNeed = (advice: Advice): Advice => ({ ...advice, wait: 'find out why this does not end' });
 
-/** Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure. */
-export function needLines({ report: { poolStatus }, advice }: ReportedPool, shown: readonly NodeReport[] = []): readonly string[] {
+/**
+ * Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure.
+ *
+ * @param said other lines of the same answer, whose sentences are not repeated
+ */
+export function needLines(
+  { report: { poolStatus }, advice }: ReportedPool,
+  shown: readonly NodeReport[] = [],
+  said: readonly string[] = [],
+): readonly string[] {
   const { needsPerson: need } = poolStatus;
   if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  const sentence = sentenceOf(need, adviceForNeed(advice));
-  return [`needs manual action (${need.code}): ${shortSentence(sentence, need)}`];
+  const title = `needs manual action (${need.code})`;
+  const sentence = shortSentence(sentenceOf(need, adviceForNeed(advice)), need);
+  return [said.some((line) => line.endsWith(sentence)) ? title : `${title}: ${sentence}`];
 }
 
 /** The same for several pools, each by its name. */

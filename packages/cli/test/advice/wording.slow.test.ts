@@ -45,6 +45,13 @@ it('lint gives it for a healthy rollout, also to a user who may only list nodes'
   expect(await output('lint')).toBe('No problems found.\n');
 });
 
+it.each(['explain os', 'explain os-1'])('%s prints the alarm of a failed workload once', async (line) => {
+  landscape = await after(inPlace(), recording(failedWorkload))();
+  const text = await output(line);
+  expect(text).toContain('needs manual action (PODS_NOT_STARTING)');
+  expect(text.match(/apps\/shop failed at/g)).toHaveLength(1);
+});
+
 it('explain counts a failed node as failed', async () => {
   landscape = await inPlace({}, 1)();
   expect(await output('explain os')).toContain('unavailable: 1 (0 selected, 1 failed, 0 down)');
