@@ -5,7 +5,8 @@ import { commands } from './commands.js';
 import { configProblems } from './problem/config-problems.js';
 import { explainFailure } from './problem/explain-failure.js';
 import { commandHelp, overview } from './help/help.js';
-import { describeProblem, Problem } from './problem/problem.js';
+import { writeLine } from './output/sanitize.js';
+import { Problem, writeProblems } from './problem/problem.js';
 import type { RunOptions } from './run-options.js';
 
 /** Exit code of a program that was interrupted. */
@@ -24,7 +25,7 @@ export async function run(argv: readonly string[], options: RunOptions): Promise
     return await dispatch(argv, options);
   } catch (error) {
     if (options.signal?.aborted) return interrupted;
-    options.stderr.write((configProblems(error) ?? [explainFailure(error)]).map(describeProblem).join(''));
+    writeProblems(options.stderr, configProblems(error) ?? [explainFailure(error)]);
     return 1;
   }
 }
@@ -44,17 +45,17 @@ async function dispatch(typed: readonly string[], options: RunOptions): Promise<
     // `-n $UNSET status` leaves no command, and must not look like a success.
     if (words.length > 0 && !words.includes('--help') && !words.includes('-h'))
       throw new Problem('USAGE', { where: 'kubectl inplace', detail: 'no command specified', help: 'see kubectl inplace --help' });
-    options.stdout.write(overview(commands));
+    options.stdout.write(overview(commands, options.stdout));
     return 0;
   }
   const command = commandNamed(commands, name);
   const { positionals, extra, flags } = readArguments(command, words, index);
   if (flags.help) {
-    options.stdout.write(commandHelp(command));
+    options.stdout.write(commandHelp(command, options.stdout));
     return 0;
   }
   if (extra.length > 0)
-    options.stderr.write(`warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}\n`);
+    writeLine(options.stderr, `warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}`);
   const { execute } = await command.load();
   try {
     const call = await withPlainNames({ ...options, command: name, positionals, flags }, command);

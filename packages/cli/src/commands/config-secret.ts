@@ -5,7 +5,7 @@ import { refuseRepeatedJsonKeys } from '../files/documents.js';
 import { type FileObject, objectsIn, onlyObject } from '../files/read-objects.js';
 import { readTexts } from '../files/read-text.js';
 import { documentOf, jsonOf } from '../output/data.js';
-import { describeProblem, Problem } from '../problem/problem.js';
+import { Problem, writeProblems } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 
@@ -21,7 +21,10 @@ export async function execute(call: Call): Promise<number> {
   const { errors, warnings } = reviewConfigFile(file);
   warnAbout(call, file, warnings);
   if (errors.length > 0) {
-    call.stderr.write(errors.map((error) => describeProblem(problemAt(file, error))).join(''));
+    writeProblems(
+      call.stderr,
+      errors.map((error) => problemAt(file, error)),
+    );
     return 1;
   }
   const secret = secretOf(call, file);

@@ -6,5 +6,5 @@ import { markdownHelp } from '../help/markdown.js';
 export async function execute({ flags, positionals, stdout }: Call, commands: readonly Command[]): Promise<void> {
   const [name] = positionals;
   if (flags.markdown) stdout.write(markdownHelp(commands));
-  else stdout.write(name === undefined ? overview(commands) : commandHelp(commandNamed(commands, name)));
+  else stdout.write(name === undefined ? overview(commands, stdout) : commandHelp(commandNamed(commands, name), stdout));
 }

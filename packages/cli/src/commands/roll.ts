@@ -24,7 +24,7 @@ import { type Advice, detailOf, helpOf } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
-import { textOf } from '../output/text.js';
+import { writeBlocks } from '../output/text.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
@@ -208,7 +208,7 @@ async function ask(call: Call, pool: string, policy: PoolPolicy, plan: Conductor
     )
     .map(({ name }) => name);
   const risks = drainRisks(call, objectsOf(names), names, drainPolicyOf(plan, policy));
-  call.stderr.write(textOf(riskBlocks(risks, false)));
+  writeBlocks(call.stderr, riskBlocks(risks, false));
   const which = names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
 }

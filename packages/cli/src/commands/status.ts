@@ -10,6 +10,7 @@ import { type Answer, formatOf, print } from '../output/print.js';
 import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
 import { textOf } from '../output/text.js';
 import { wayBackBlocks } from '../output/way-back.js';
+import { widthOf } from '../output/wrap.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
@@ -67,14 +68,13 @@ const maxListedNodes = 100;
 
 /** People get a summary if a line per node would be too much. A script that reads the table once always gets every node. */
 function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
-  const width = stdout.columns || 80;
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
-  if (isLarge && (stdout.isTTY || flags.watch)) return [...summaryBlocks(pools, width), ['Use -o wide to list every node.']];
-  if (!stdout.isTTY) return statusBlocks(pools);
-  const tables = statusBlocks(pools, width);
-  if (!flags.watch) return tables;
-  const lines = textOf(tables).trimEnd().split('\n');
-  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools, width);
+  if (isLarge && (stdout.isTTY || flags.watch)) return [...summaryBlocks(pools), ['Use -o wide to list every node.']];
+  const tables = statusBlocks(pools);
+  if (!stdout.isTTY || !flags.watch) return tables;
+  const width = widthOf(stdout);
+  const lines = textOf(tables, width).trimEnd().split('\n');
+  return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools);
 }
 
 async function watch(call: Call, policy: PoolPolicy): Promise<void> {
@@ -86,7 +86,8 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
   await watchPools(call, {
     show(loaded) {
       let text = '';
-      print({ ...call, stdout: { write: (part) => (text += part) } }, answerOf(call, loaded, policy, context));
+      const { isTTY, columns } = call.stdout;
+      print({ ...call, stdout: { isTTY, columns, write: (part) => (text += part) } }, answerOf(call, loaded, policy, context));
       if (last === undefined) tellUnknowns(call, loaded);
       if (last === undefined && text === '') writeLine(call.stderr, noPools);
       if (view !== undefined) view.update(text);

@@ -72,7 +72,7 @@ export async function execute(call: Call): Promise<number> {
     const { line, notes } = 'value' in entry ? check(entry, profiles, checkPool) : entry;
     // An object that was asked for the line of a field keeps its syntax in memory.
     entries[index] = { line, notes };
-    for (const note of notes) call.stderr.write(note);
+    for (const note of notes) writeLine(call.stderr, note.trimEnd());
     return line;
   });
   const isValid = lines.every(({ errors }) => errors.length === 0);

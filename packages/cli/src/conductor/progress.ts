@@ -64,13 +64,13 @@ export function progressView(progress: Progress, height: number, width: number):
   const { pool, plan, advice } = progress;
   const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(([zone, nodes]) => `${zone} ${doneOf(nodes)}/${nodes.length}`);
   const wait = waitOf(plan, advice);
-  const head = [
-    `${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`,
+  const summary = [
     countsOf(plan),
     ...(zones.length > 1 ? [`zones: ${zones.sort().join(', ')}`] : []),
     ...expectedEnd(progress),
-    ...(wait === undefined ? [] : wrapLines([wait], width)),
+    ...(wait === undefined ? [] : [wait]),
   ];
+  const head = [`${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`, ...wrapLines(summary, width)];
   const rank = ({ state, isAway }: ConductorNode): number => (state === 'failed' ? 0 : isAway ? 1 : 2);
   const notable = plan.nodes.filter((node) => node.isAway || skipOf(node, advice) !== undefined).sort((a, b) => rank(a) - rank(b));
   // An empty line, the titles, and the line that counts the rest.

@@ -17,6 +17,7 @@ import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
 import { wayBackText } from '../output/way-back.js';
+import { widthOf } from '../output/wrap.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
 import { nowOf } from '../run-options.js';
@@ -121,7 +122,7 @@ export class Reporter {
       timeZone: this.policy.timeZone,
       forecast: this.forecastOf(plan, snapshot, now),
     });
-    if (stdout.isTTY) return this.view.update(progressView(progress(), heightOf(stdout), stdout.columns || 80));
+    if (stdout.isTTY) return this.view.update(progressView(progress(), heightOf(stdout), widthOf(stdout)));
     const counts = countsOf(plan);
     const wait = plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice);
     if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress())].join('; '));

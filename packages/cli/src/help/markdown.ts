@@ -1,8 +1,8 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { type Command, flagAbout } from '../command-line/command.js';
 import { flagText } from '../command-line/flags.js';
-import { wrap } from '../output/wrap.js';
-import { exampleLines, groupedList, paragraphs, summarySentence, usageLine } from './help.js';
+import { filled, textWidth } from '../output/wrap.js';
+import { exampleLines, groupedList, summarySentence, usageLine } from './help.js';
 
 /** The whole help as one Markdown page. */
 export function markdownHelp(commands: readonly Command[]): string {
@@ -33,7 +33,10 @@ export function markdownHelp(commands: readonly Command[]): string {
 
 const width = 116;
 
-const item = (text: string): string => `- ${wrap(text, width).join('\n  ')}`;
+/** Markdown joins the lines again, so a command may be broken too. */
+const wrap = (text: string): readonly string[] => filled(text.split(' '), width);
+
+const item = (text: string): string => `- ${wrap(text).join('\n  ')}`;
 
 const flagLine = (command: Command, name: Command['flags'][number]): string =>
   `\`${flagText(name, command).trim()}\`: ${flagAbout(command, name)}`;
@@ -51,12 +54,12 @@ const section = (command: Command, shared: ReadonlyMap<string, string>): readonl
   summarySentence(command),
   '',
   '```sh',
-  ...exampleLines(command),
+  ...exampleLines(command, textWidth),
   '```',
-  ...paragraphs(command, width),
+  ...(command.about ?? []).flatMap((paragraph) => ['', ...wrap(paragraph)]),
   '',
   `Usage: \`${usageLine(command)}\``,
   ...(command.flags.length === 0 ? [] : ['']),
   ...flagItems(command, shared),
-  ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => ['', ...wrap(`Exit code ${code}: ${meaning}.`, width)]),
+  ...Object.entries(command.exitCodes ?? {}).flatMap(([code, meaning]) => ['', ...wrap(`Exit code ${code}: ${meaning}.`)]),
 ];

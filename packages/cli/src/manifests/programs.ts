@@ -73,7 +73,7 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
     throw new Problem('USAGE', { where: 'kubectl inplace manifests agent', detail, help: 'add that flag, or leave them out' });
   }
   if ((image ?? namespace) !== undefined)
-    call.stderr.write('The agent runs as a systemd unit, so --image and --namespace have no effect.\n');
+    writeLine(call.stderr, 'The agent runs as a systemd unit, so --image and --namespace have no effect.');
   return locatingProblems(call, undefined, () => agentManifests(options));
 }
 
@@ -118,7 +118,7 @@ function deploymentOptions({ flags }: Call): Readonly<Record<string, unknown>> {
 }
 
 function forCluster({ flags, stderr }: Call, { control, target }: ControllerManifests): readonly Manifest[] {
-  if (flags.for === undefined && target.length > 0) stderr.write('Run again with --for target, and apply that to the target cluster.\n');
+  if (flags.for === undefined && target.length > 0) writeLine(stderr, 'Run again with --for target, and apply that to the target cluster.');
   if (flags.for === undefined || flags.for === 'control') return control;
   if (flags.for === 'target' && target.length > 0) return target;
   throw new Problem('USAGE', {

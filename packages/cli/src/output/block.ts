@@ -1,4 +1,5 @@
 import { sanitize } from './sanitize.js';
+import { joined, wrapLines } from './wrap.js';
 
 /** Rows under titles. An empty cell reads `<none>`. */
 export interface Table {
@@ -25,7 +26,7 @@ export const withWholeSeconds = (text: string): string => text.replaceAll(fracti
 const shown = (text: string): string => withWholeSeconds(sanitize(text));
 
 /** Lines as they are shown. */
-export const shownLines = (lines: readonly string[]): string => lines.map((line) => `${shown(line)}\n`).join('');
+export const shownLines = (lines: readonly string[], width = Infinity): string => joined(wrapLines(lines.map(shown), width));
 
 /** Cells as they are shown. */
 export const shownRows = ({ rows }: Table): readonly (readonly string[])[] =>

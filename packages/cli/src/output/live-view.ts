@@ -1,5 +1,6 @@
 import type { Output } from '../run-options.js';
-import { sanitize } from './sanitize.js';
+import { sanitize, writeLine } from './sanitize.js';
+import { joined, widthOf } from './wrap.js';
 
 /** Progress that is redrawn in place on a terminal, and appended anywhere else. */
 export interface LiveView {
@@ -33,15 +34,11 @@ export function createLiveView(output: Output): LiveView {
     },
     log(line, to = output) {
       if (output.isTTY) output.write(erase());
-      to.write(`${sanitize(line)}\n`);
+      writeLine(to, line);
       if (output.isTTY) output.write(draw(shown));
     },
   };
 }
-
-const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
-
-const widthOf = ({ columns }: Output): number => columns || 80;
 
 const rowsOf = (lines: readonly string[], output: Output): number =>
   lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / widthOf(output))), 0);

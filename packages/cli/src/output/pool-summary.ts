@@ -6,12 +6,11 @@ import { poolTitles, stateOf, statusVersions } from './pool-report.js';
 import { requestLines, warningLines } from './pool-warnings.js';
 import { reasonLines } from './reasons.js';
 import { stagingOfPool } from './staging.js';
-import { wrap, wrapLines } from './wrap.js';
 
 const mostOfOneKind = 2;
 
 /** A progress bar and the versions per pool, then the reasons of its nodes. Its length does not depend on the number of nodes. */
-export function summaryBlocks(pools: readonly ReportedPool[], width: number): readonly Block[] {
+export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] {
   const titleOf = poolTitles(pools);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));
   const bars = pools.flatMap((pool) => {
@@ -19,7 +18,7 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
     const { updated, failed } = pool.report;
     const progress = `${progressBar(updated, total, 16)} ${updated}/${total} updated, ${failed} failed, ${away} unavailable`;
     const versions = statusVersions(pool);
-    const below = versions === '' ? [] : wrap(versions, width - 2, /(?<=;) /).map((line) => `  ${line}`);
+    const below = versions === '' ? [] : [`  ${versions}`];
     return [`${titleOf(pool).padEnd(titleWidth)}  ${stateOf(pool).padEnd(8)} ${progress}`, ...below];
   });
   // A terminal that is too small loses the last lines.
@@ -30,5 +29,5 @@ export function summaryBlocks(pools: readonly ReportedPool[], width: number): re
   });
   const nodes = pools.flatMap(({ report }) => report.nodes);
   const notes = [...warningLines(pools, reasons.flat(), mostOfOneKind), ...stagingOfPool(nodes), ...agentWarnings(nodes, mostOfOneKind)];
-  return [bars, ...[notes, ...reasons].map((lines) => wrapLines(lines, width))].filter((lines) => lines.length > 0);
+  return [bars, notes, ...reasons].filter((lines) => lines.length > 0);
 }

@@ -3,9 +3,10 @@ import { formats } from '../command-line/flags.js';
 import { Problem } from '../problem/problem.js';
 import type { Block } from './block.js';
 import { jsonOf, yamlOf } from './data.js';
-import { writeLine } from './sanitize.js';
+import { sanitize } from './sanitize.js';
 import { htmlOf } from './html.js';
-import { textOf } from './text.js';
+import { writeBlocks } from './text.js';
+import { joined } from './wrap.js';
 
 /** One answer in every form that can be asked for. */
 export interface Answer {
@@ -38,9 +39,9 @@ export function print(call: Call, { data, blocks, names, html }: Answer): void {
   const format = formatOf(call);
   if (format === 'json') call.stdout.write(jsonOf(data));
   else if (format === 'yaml') call.stdout.write(yamlOf(data));
-  else if (format === 'name') (names ?? noNames(call)).forEach((name) => writeLine(call.stdout, name));
+  else if (format === 'name') call.stdout.write(joined((names ?? noNames(call)).map(sanitize)));
   else if (format === 'html') call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
-  else call.stdout.write(textOf(blocks({ isWide: format === 'wide' })));
+  else writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
 }
 
 /** What was asked, as it heads a page. */

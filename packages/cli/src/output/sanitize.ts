@@ -1,4 +1,5 @@
 import type { Output } from '../run-options.js';
+import { joined, widthOf, wrapLines } from './wrap.js';
 
 /** C0 and C1 control characters, line separators, and bidirectional controls, which reorder text. */
 const unsafeCharacters = /[\p{Cc}\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;
@@ -37,5 +38,5 @@ export const escapedInQuotes = (text: string): string =>
     character === '\n' ? character : `\\u${codeOf(character).toString(16).padStart(4, '0')}`,
   );
 
-/** Writes one line that may contain untrusted text. */
-export const writeLine = (output: Output, line: string): void => void output.write(`${sanitize(line)}\n`);
+/** Writes one line for people, which may contain untrusted text. A terminal gets it wrapped. */
+export const writeLine = (output: Output, line: string): void => void output.write(joined(wrapLines([sanitize(line)], widthOf(output))));

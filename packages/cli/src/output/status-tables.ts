@@ -10,7 +10,6 @@ import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
 import { kernelsText, poolVersionText, unknown } from './versions.js';
-import { wrapLines } from './wrap.js';
 
 type Pools = readonly ReportedPool[];
 type Lines = readonly string[];
@@ -19,12 +18,8 @@ const mostOfOneKind = 5;
 
 const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] => blocks.filter((lines) => lines.length > 0);
 
-/**
- * A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they stay on the screen below a long table.
- *
- * @param width at which sentences are wrapped. By default they stay whole, so that grep finds them.
- */
-export function statusBlocks(pools: Pools, width = Infinity): readonly Block[] {
+/** A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they stay on the screen below a long table. */
+export function statusBlocks(pools: Pools): readonly Block[] {
   if (pools.length === 0) return [];
   const titleOf = poolTitles(pools);
   const paragraphs = pools.map((pool) => {
@@ -35,11 +30,7 @@ export function statusBlocks(pools: Pools, width = Infinity): readonly Block[] {
   });
   const nodes = pools.flatMap(({ report }) => report.nodes);
   const warnings = [...warningLines(pools, paragraphs.flat(), mostOfOneKind), ...agentWarnings(nodes, mostOfOneKind)];
-  return [
-    poolTable(pools, false),
-    ...(nodes.length === 0 ? [] : [nodeTable(pools, false)]),
-    ...withoutEmpty(...paragraphs, warnings).map((lines) => wrapLines(lines, width)),
-  ];
+  return [poolTable(pools, false), ...(nodes.length === 0 ? [] : [nodeTable(pools, false)]), ...withoutEmpty(...paragraphs, warnings)];
 }
 
 /** Every column and every warning, and each node's own sentence in its row. */

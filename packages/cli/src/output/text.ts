@@ -1,13 +1,22 @@
+import type { Output } from '../run-options.js';
 import { type Block, isTable, shownLines, shownRows, type Table } from './block.js';
+import { joined, widthOf, wrapRow } from './wrap.js';
 
-/** Blocks for a terminal, an empty line between two of them. */
-export const textOf = (blocks: readonly Block[]): string =>
-  blocks.map((block) => (isTable(block) ? tableText(block) : shownLines(block))).join('\n');
+/** Blocks as text, an empty line between two of them. Sentences are wrapped at `width`. */
+export const textOf = (blocks: readonly Block[], width = Infinity): string =>
+  blocks.map((block) => (isTable(block) ? tableText(block, width) : shownLines(block, width))).join('\n');
+
+/** Writes blocks for people. A terminal gets them wrapped. */
+export const writeBlocks = (output: Output, blocks: readonly Block[]): void => void output.write(textOf(blocks, widthOf(output)));
 
 /** Columns are as wide as their widest cell; the last one is never padded. */
-function tableText(table: Table): string {
-  const lines = [table.titles, ...shownRows(table)];
-  const widths = table.titles.map((_, column) => lines.reduce((widest, line) => Math.max(widest, (line[column] ?? '').length), 0));
-  const padded = lines.map((line) => line.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('   '));
-  return padded.map((line) => `${line.trimEnd()}\n`).join('');
+function tableText(table: Table, width: number): string {
+  const rows = [table.titles, ...shownRows(table)];
+  const last = table.titles.length - 1;
+  const widths = table.titles.map((_, column) => rows.reduce((widest, row) => Math.max(widest, (row[column] ?? '').length), 0));
+  const lines = rows.flatMap((row) => {
+    const head = row.slice(0, last).map((cell, column) => `${cell.padEnd(widths[column] ?? 0)}   `);
+    return wrapRow(head.join(''), row[last] ?? '', width);
+  });
+  return joined(lines.map((line) => line.trimEnd()));
 }

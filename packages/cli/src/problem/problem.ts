@@ -1,4 +1,6 @@
 import { sanitize } from '../output/sanitize.js';
+import { joined, widthOf, wrapLines } from '../output/wrap.js';
+import type { Output } from '../run-options.js';
 
 /** Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. */
 export class Problem extends Error {
@@ -13,6 +15,9 @@ export class Problem extends Error {
   }
 }
 
-/** The three lines of a problem. */
-export const describeProblem = ({ code, facts: { where, detail, help } }: Problem): string =>
-  `error: ${sanitize(detail)} (${sanitize(code)})\n  where: ${sanitize(where)}\n  help: ${sanitize(help)}\n`;
+/** The three lines of a problem, wrapped at `width`. */
+export const describeProblem = ({ code, facts: { where, detail, help } }: Problem, width = Infinity): string =>
+  joined(wrapLines([`error: ${detail} (${code})`, `  where: ${where}`, `  help: ${help}`].map(sanitize), width));
+
+export const writeProblems = (output: Output, problems: readonly Problem[]): void =>
+  void output.write(problems.map((problem) => describeProblem(problem, widthOf(output))).join(''));

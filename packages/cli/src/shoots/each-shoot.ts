@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { kindError, ofKind, structureProblem } from '../files/kinds.js';
 import { type FileObject, isShootOrProfile, readFiles } from '../files/read-objects.js';
 import type { Block } from '../output/block.js';
-import { sanitize } from '../output/sanitize.js';
+import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { identityOf, keyOf, stringAt } from '../validation/identity.js';
 import { chooseShoot, titleOf } from './shoot-files.js';
@@ -51,7 +51,11 @@ export async function forEachShoot<T>(
   const answers: ShootAnswer<T>[] = [];
   for (const copies of groupBy(shoots, ({ value }) => keyOf(value)).values()) {
     const [{ name, namespace }, title] = [identityOf(copies[0]!.value), titleOf(copies[0]!)];
-    const write = (text: string) => call.stderr.write(text.replace(/^(note|warning): /, (start) => `${start}shoot ${sanitize(title)}: `));
+    const write = (text: string) =>
+      writeLine(
+        call.stderr,
+        text.trimEnd().replace(/^(note|warning): /, (start) => `${start}shoot ${title}: `),
+      );
     const about = { title, data: { shoot: name, namespace: namespace || undefined, where: copies[0]!.where() } };
     try {
       answers.push({ ...about, answer: await answerFor({ ...call, stderr: { write } }, chooseShoot(call, copies, undefined)) });

@@ -230,7 +230,7 @@ describe('with nodes alone', () => {
         'pool gpu needs manual action (FAILED)',
         'FAILED: gpu-4999',
         '  the node agent reported a failure; fix the cause, then run',
-        '  kubectl inplace retry gpu-4999',
+        '    kubectl inplace retry gpu-4999',
         'SELECTION: gpu-2500, gpu-2501, gpu-2502, gpu-2503, gpu-2504 and 2494 more',
         '  waiting to be selected; in a manual pool, run kubectl inplace roll gpu',
         '',
