@@ -1,7 +1,7 @@
 // Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
 // To add a gate, see docs/maintainers/writing-code.md.
 import type { Node } from '@gardener-inplace/api';
-import { isUpdatedByGardenlet, readMarks } from '@gardener-inplace/node-state/internal';
+import { isUpdatedByGardenlet, readMarks, wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
@@ -89,9 +89,10 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
   (node, { selection, policy }) => {
     const { skipForeignCordons, owner } = policy;
     const isForeign = selection === 'ours' ? skipForeignCordons && readMarks(node).cordonOwner !== owner : selection === 'handed-over';
-    return isForeign && node.spec?.unschedulable === true
-      ? { code: 'FOREIGN_CORDON', cause: 'someone else cordoned the node', help: 'uncordon it to let it be updated' }
-      : undefined;
+    if (!isForeign || node.spec?.unschedulable !== true) return undefined;
+    return readMarks(node).cordonOwner === wayBackOwner
+      ? { code: 'FOREIGN_CORDON', cause: 'the node is cordoned for the way back', help: 'undo the way back to let it be updated' }
+      : { code: 'FOREIGN_CORDON', cause: 'someone else cordoned the node', help: 'uncordon it to let it be updated' };
   },
 
   (node, { selection }) =>

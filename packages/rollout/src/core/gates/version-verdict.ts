@@ -81,7 +81,8 @@ function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonl
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)}`, aboutCordons];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
-  if (unattendedSince === undefined || wellSince !== undefined || isStarting) return [wait];
+  if (wellSince !== undefined) return [`${wait} for a minute, so no action is needed if it keeps running`];
+  if (unattendedSince === undefined || isStarting) return [wait];
 
   const downgrade = context.statesTarget === true ? '; setting target back also helps, if apply can downgrade' : '';
   const fix = `repair the application if ${name} is at fault, or else give the pool a fixed version${downgrade}`;
