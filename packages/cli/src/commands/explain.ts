@@ -13,6 +13,7 @@ import { type Answer, formatOf, print } from '../output/print.js';
 import { displayName } from '../output/reasons.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
+import { callOffBlocks } from '../output/stuck-drains.js';
 import { atMost, counted, grouped } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
 import { wayBackBlocks } from '../output/way-back.js';
@@ -59,7 +60,7 @@ function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool
   if (named !== undefined)
     return {
       data: dataOf(named),
-      blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20), ...wayBackBlocks(named)],
+      blocks: ({ isWide }) => [poolText(named, isWide ? Infinity : 20), ...callOffBlocks(named), ...wayBackBlocks(named)],
       names: [`pool/${subject}`],
     };
   // Of several InPlacePools, the one that has come furthest with the node is first.
@@ -85,6 +86,7 @@ function answerOf(subject: string, isNode: boolean, pools: readonly ReportedPool
       },
       blocks: ({ isWide }) => [
         [...nodeText(pool, report, isWide ? next : []), ...also, ...warnings.map(warningLine)],
+        ...callOffBlocks(pool, report),
         ...wayBackBlocks(pool),
       ],
       names: [`node/${subject}`],

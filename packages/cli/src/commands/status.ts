@@ -8,6 +8,7 @@ import { dataOf, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
+import { callOffBlocks } from '../output/stuck-drains.js';
 import { textOf } from '../output/text.js';
 import { wayBackBlocks } from '../output/way-back.js';
 import { widthOf } from '../output/wrap.js';
@@ -55,10 +56,10 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: str
   const pools = reportPools(call, loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
   // A view that is redrawn drops the lines that do not fit the terminal.
-  const waysBack = call.flags.watch && call.stdout.isTTY ? [] : pools.flatMap(wayBackBlocks);
+  const remedies = call.flags.watch && call.stdout.isTTY ? [] : pools.flatMap((pool) => [...callOffBlocks(pool), ...wayBackBlocks(pool)]);
   return {
     data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
-    blocks: ({ isWide }) => [...withOthers(isWide ? wideStatusBlocks(pools) : fittingBlocks(call, pools)), ...waysBack],
+    blocks: ({ isWide }) => [...withOthers(isWide ? wideStatusBlocks(pools) : fittingBlocks(call, pools)), ...remedies],
     html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };

@@ -10,7 +10,12 @@ import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 
 const urgencyOf = (warning: PoolWarning): number => (isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS'));
 
-export const reportPools = (call: Pick<Call, 'flags'>, loaded: LoadedPools, policy: PoolPolicy, now: string): readonly ReportedPool[] =>
+export const reportPools = (
+  call: Pick<Call, 'flags' | 'now'>,
+  loaded: LoadedPools,
+  policy: PoolPolicy,
+  now: string,
+): readonly ReportedPool[] =>
   loaded.pools.map((pool) => {
     const { namespace, name, isAuto } = pool;
     const figures = pool.report(policy, now);

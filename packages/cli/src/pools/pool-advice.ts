@@ -1,11 +1,13 @@
 // What advice has to know of a pool, from its objects and its report, or from the plan of a conductor.
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
-import type { ConductorPlan } from '@gardener-inplace/rollout';
+import { type ConductorPlan, holdOf } from '@gardener-inplace/rollout';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
+import { nowOf } from '../run-options.js';
+import { drainStateOf } from '../steering/drain-state.js';
 import { type ClusterObjects, inPlacePoolsOf, type LoadedPools } from './find-pool.js';
 import type { Pool, PoolFigures } from './pool.js';
 
@@ -33,9 +35,9 @@ const failuresIn = ({ nodes, poolStatus }: PoolFigures['report']): ReturnType<Ad
 };
 
 /** @param report asked for only if a sentence needs it */
-export function adviceFor(call: Pick<Call, 'flags'>, loaded: LoadedPools, pool: Pool, report: () => PoolFigures['report']): Advice {
+export function adviceFor(call: Pick<Call, 'flags' | 'now'>, loaded: LoadedPools, pool: Pool, report: () => PoolFigures['report']): Advice {
   const { objects } = loaded;
-  const members = once(() => new Set(pool.members().map(({ name }) => name)));
+  const members = once(() => new Map(pool.members().map((member) => [member.name, member])));
   const nodes = once(() => new Map(objects.nodes.map((node) => [nameOf(node), node])));
   function inPlacePools(name: string): readonly string[] {
     const node = nodes().get(name);
@@ -50,6 +52,12 @@ export function adviceFor(call: Pick<Call, 'flags'>, loaded: LoadedPools, pool: 
     isMember: (name) => members().has(name) || inPlacePools(name).length > 0,
     isAmbiguous: (name) => !members().has(name),
     isShared: (name) => inPlacePools(name).length > 1,
+    isCancelable(name) {
+      const member = members().get(name);
+      const state = member && drainStateOf(member.node, member);
+      const hold = member && holdOf(member.node, nowOf(call));
+      return state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
+    },
     isRollable: once(() => pool.mayBeConducted && hasLabelledNodes(objects, pool.name)),
   };
 }
@@ -63,5 +71,6 @@ export const conductorAdvice = (call: Pick<Call, 'flags'>, pool: string, { nodes
   isMember: () => true,
   isAmbiguous: (name) => !nodes.some((node) => node.name === name && node.blocker?.code !== 'NODE_LOST'),
   isShared: () => false,
+  isCancelable: () => false,
   isRollable: () => true,
 });

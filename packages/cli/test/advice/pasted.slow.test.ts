@@ -66,6 +66,14 @@ function twoManualPools(): Promise<Landscape> {
   return startPlainCluster([...pools, { ...node, metadata: { ...node.metadata, annotations: Object.fromEntries(reports) } }]);
 }
 
+const inDrain = after(inPlace(), change('os-1', given.draining));
+const closedBudget = ({ cluster }: Landscape) =>
+  cluster.store.put(resources.podDisruptionBudgets, {
+    metadata: { namespace: 'lab', name: 'all', generation: 1 },
+    spec: { selector: {}, maxUnavailable: 0 },
+    status: { observedGeneration: 1, expectedPods: 1, currentHealthy: 1, desiredHealthy: 1, disruptionsAllowed: 0 },
+  });
+
 const n = `-n ${namespace}`;
 const withWorkload = after(inPlace(), recording(given.failedWorkload));
 const accept = 'set-aside apps/shop --because accepted --pool os';
@@ -100,7 +108,12 @@ const cases: Readonly<Record<Exclude<keyof Commands, (typeof ofWayBack)[number]>
     [after(shoot(), 'hold gpu-1'), 'select gpu-1', 'release gpu-1'],
     [after(shoot(1), 'hold gpu-1'), 'roll gpu --yes', 'release gpu-1'],
   ],
-  cancelDrain: [[after(inPlace(), change('os-1', given.draining)), 'hold os-1', 'hold os-1 --cancel-drain']],
+  cancelDrain: [
+    [inDrain, 'hold os-1', 'hold os-1 --cancel-drain'],
+    [inDrain, 'explain os-1', 'hold os-1 --cancel-drain'],
+    [after(inDrain, putPod('os-1'), closedBudget), 'status', 'hold os-1 --cancel-drain'],
+    [after(inDrain, putPod('os-1'), closedBudget), 'explain os', 'hold os-1 --cancel-drain'],
+  ],
   releaseFailed: [[after(inPlace({}, 1), poolDeleted), 'status', 'release os-1 --failed']],
   select: [
     [inPlace({ orchestrationType: 'Manual' }), 'explain os', 'select os-1', 'select'],

@@ -96,6 +96,16 @@ it.each<[string, (node: Node) => Node, string | undefined]>([
   expect([code === 0, holdOn('os-1')]).toEqual([expected !== undefined, expected]);
 });
 
+it.each<[string, given.Situation, string]>([
+  ['a drain that moves', inDrain, 'status'],
+  ['a drain that is called off already', after(inDrain, 'hold os-1 --cancel-drain'), 'explain os-1'],
+  ['a retry', after(inDrain, change('os-1', retried)), 'explain os-1'],
+])('%s gets no advice to call it off', async (_, start, line) => {
+  landscape = await start();
+  const { stdout } = await landscape.inplace(...line.split(' '));
+  expect([stdout.includes('Draining'), stdout.includes('--cancel-drain')]).toEqual([true, false]);
+});
+
 it('a plain hold names the flag only while a drain is running that it does not stop', async () => {
   landscape = await after(inDrain, change('os-2', draining), change('os-2', ordered))();
   const warnings = await Promise.all(['os-1', 'os-2', 'os-3'].map(async (name) => (await landscape.inplace('hold', name)).stderr));

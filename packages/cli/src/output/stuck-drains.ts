@@ -1,0 +1,26 @@
+// How to get a node back whose drain does not move. Each command has a line of its own, like those of the way back.
+import type { NodeReport } from '@gardener-inplace/rollout';
+import type { ReportedPool } from '../pools/pool.js';
+
+const refusals: readonly NodeReport['waitsFor'][] = [
+  'IMPOSSIBLE_BUDGET',
+  'BUDGET_USED_UP',
+  'SEVERAL_BUDGETS',
+  'EVICTION_BLOCKED',
+  'EVICTION_FORBIDDEN',
+  'EVICTION_ERROR',
+];
+
+/** An ordinary wait, such as that of pods for their turn, is shown under a calmer code. */
+const isStuck = ({ waitsFor, blocker }: NodeReport): boolean => refusals.includes(waitsFor) && blocker.shownAs === undefined;
+
+const mostNodes = 5;
+
+/** @param asked the node that the person has asked about. Default: those whose drain is stuck. */
+export function callOffBlocks({ report, advice }: ReportedPool, asked?: NodeReport): readonly (readonly string[])[] {
+  const nodes = asked === undefined ? report.nodes.filter(isStuck) : [asked];
+  const names = nodes.flatMap(({ node, phase }) => (phase === 'Draining' && advice.isCancelable(node) ? node : [])).slice(0, mostNodes);
+  if (names.length === 0) return [];
+  const title = `If you need ${names.length === 1 ? names[0] : 'a node'} back before its update, call off its drain:`;
+  return [[title, ...names.map((name) => `  ${advice.commands.cancelDrain(name)}`)]];
+}
