@@ -47,8 +47,11 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const { rollout, unknown } = found;
   const { pool } = snapshot;
   const generation = pool.metadata?.generation ?? 0;
-  // No record names the candidates, so any node could pose as one that has left. They are given back, but nothing waits for that.
-  const awaited = found.left.filter((each) => !found.leftWaiting.includes(each));
+  // No record names the candidates, so any node could pose as one that has left. The pool waits for one only if the server refuses
+  // to give it back, which a node cannot bring about.
+  const awaited = found.left.filter(
+    (each) => !found.leftWaiting.includes(each) || own(snapshot.unwritable, nameOf(each.node)) !== undefined,
+  );
   const summary = summaryOf(rollout, awaited, {
     doubtAbout(each) {
       const { name, phase, target } = each;
