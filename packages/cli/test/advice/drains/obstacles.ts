@@ -8,7 +8,7 @@ import { drained, namespace, type World } from './world.js';
 
 type Step = (world: World) => unknown;
 
-export interface Obstacle {
+interface Obstacle {
   readonly title: string;
   /** What `status` and `explain` call it. */
   readonly code: keyof typeof blockerCodes;
