@@ -1,6 +1,7 @@
 // When disruption budgets keep a drain from beginning. A closed budget alone does not: many operators open theirs only during the drain.
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
+import { makeRoomHelp } from '../../drain/budget-help.js';
 import { causeOf, exhaustedSince, isUnready, lastingRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
@@ -84,8 +85,7 @@ function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | u
   const found = rollout.disruptions
     .on(name)
     .find((eviction) => controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedClause(rollout, eviction));
-  const help = 'add a node or make room for that pod';
-  return found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}${unplacedClause(rollout, found)}`, { help });
+  return found && blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}${unplacedClause(rollout, found)}`, { help: makeRoomHelp });
 }
 
 export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
