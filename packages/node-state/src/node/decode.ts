@@ -76,9 +76,11 @@ export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
 /** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
 export function hasOpenAttempt({ attempt, claim, lastUpdate = '' }: NodeMarks): boolean {
   if (attempt === undefined) return false;
-  if (attempt.target === claim?.target) return true;
+  const isOfLastUpdate = lastUpdate.startsWith(`${attempt.target}@`);
+  // A host may be claimed for the target that it has reached before.
+  if (attempt.target === claim?.target) return !(isOfLastUpdate && Date.parse(attempt.ended ?? '') <= Date.parse(claim?.since ?? ''));
   const lastClaimedAt = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) || 0;
-  return !lastUpdate.startsWith(`${attempt.target}@`) && Date.parse(attempt.started) >= lastClaimedAt;
+  return !isOfLastUpdate && Date.parse(attempt.started) >= lastClaimedAt;
 }
 
 /** An attempt that began under another orchestrator has no target. */

@@ -1,6 +1,6 @@
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
-import { isCordonOfMachineController } from './decode.js';
+import { hasOpenAttempt, isCordonOfMachineController } from './decode.js';
 import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';
 import { exclusionRemoval } from './load-balancers.js';
 import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
@@ -112,6 +112,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (claim.target !== found.claim?.target) draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.target] = claim.target;
     draft.annotations[marks.selectedSince] = claim.since;
+    keepAttemptOpen(draft, found);
   },
   'drop claim': (draft) => {
     draft.annotations[marks.target] = null;
@@ -168,6 +169,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
+    keepAttemptOpen(draft, found);
     // A request to retry answers the failure, so it stays until the node starts over.
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
@@ -241,6 +243,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   },
   'written by its actor': () => undefined,
 };
+
+/** An earlier slot for the same target, such as one that was given back, must not pass for the end of this attempt once the claim changes. */
+function keepAttemptOpen(draft: Draft, found: NodeMarks): void {
+  const { claim, attempt, lastUpdate = '', results } = found;
+  const hasBegun = claim !== undefined && (results.length > 0 || hasOpenAttempt(found));
+  if (hasBegun && lastUpdate.startsWith(`${attempt?.target}@`)) draft.annotations[marks.lastUpdate] ??= null;
+}
 
 /** A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A later cordon is not its own. */
 function isCordonOfConductor(node: Node, found: NodeMarks): boolean {
