@@ -26,6 +26,8 @@ export interface NodeFacts {
   readonly isUpdated: boolean;
   /** It has become up to date by other means. A claimed node is not `isUpdated` before its agent's success, so this is a fact of its own. */
   readonly needsNoUpdate?: boolean;
+  /** Its latest slot ended without an update. Only agents that always record their attempts can show that. */
+  readonly wasOnlyDrained?: boolean;
   readonly selection: Selector;
   /** It does not become a candidate. */
   readonly isPaused: boolean;

@@ -234,7 +234,7 @@ export const blockerCodes = {
   DELETION: wait('the node, its machine or its deployment is being deleted'),
 
   // Only as `shownAs`: the ordinary waits of a healthy rollout.
-  ASKING: wait("the node's agent is about to say whether the node is up to date"),
+  ASKING: wait('an agent is about to say whether its node is up to date'),
   QUEUED: wait('the node waits for the update of another node to finish'),
   UPDATING: wait('the update is running, and has not timed out'),
   STARTING: wait('the node is back from its update, and its kubelet, devices or pods are still starting'),

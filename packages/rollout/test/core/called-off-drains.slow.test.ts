@@ -5,7 +5,7 @@ import { describe, expect, it } from '@jest/globals';
 import { type Hold, holdPatch, planNodes, type PoolPolicy } from '../../src/index.js';
 import { type Kind, kinds } from '../stories/kinds.js';
 import { Plain } from '../stories/plain-pools.js';
-import { first, podOf, type Rollout, second, third } from '../stories/world.js';
+import { first, notReady, podOf, type Rollout, second, third } from '../stories/world.js';
 import { Caller, url } from './calls/caller.js';
 
 /** The drain of the first node stands still, because a webhook refuses to let its pod go. */
@@ -69,6 +69,15 @@ describe.each(claiming)('%s', (kind) => {
     expect([isCordoned(pool), pool.drained()]).toEqual([true, [first]]);
   });
 
+  it('keeps it even if an earlier drain for that version was called off, and the version has changed since', () => {
+    const pool = hold(stuck(kinds[kind]({}, 1)), { cancelDrain: true });
+    pool.after(1);
+    pool.refusal = () => undefined;
+    hold(pool, undefined).run(4).fail(first).after(1);
+    hold(pool, { cancelDrain: true }).newVersion().after(1);
+    expect(isCordoned(pool)).toBe(true);
+  });
+
   it('says that the node is about to come back', () => {
     expect(hold(stuckPool(kind), { cancelDrain: true }).said()).toContain('a hold has canceled its drain, so it is uncordoned next');
   });
@@ -85,6 +94,28 @@ it("takes back a person's selection, so that a release starts no drain", () => {
   hold(pool, { cancelDrain: true }).after(0);
   hold(pool, undefined).after(0);
   expect(decodeNode(pool.node(first)).phase).toBe('Candidate');
+});
+
+it('gives back a node that has asked again in the round in which it was updated', () => {
+  const pool = kinds.InPlacePool({}, 3);
+  pool.update(first);
+  pool.updated.delete(first);
+  Object.assign(pool, { pods: [podOf('ReplicaSet', 'shop', first)], refusal: () => 'no', evictions: {} });
+  pool.update(second);
+  if (pool.drained().includes(third)) pool.update(third);
+  const { claim, attempt } = decodeNode(pool.node(first)).marks;
+  expect([isCordoned(pool), claim?.target]).toEqual([true, attempt?.target]);
+  hold(pool, { cancelDrain: true }).after(0);
+  expect(isCordoned(pool)).toBe(false);
+});
+
+it.each<[string, (pool: Rollout) => unknown]>([
+  ['an invalid policy', (pool) => (pool.policy = { soak: 'long' })],
+  ['a damaged record', (pool) => pool.setRecord('{')],
+])('gives the node back in a pool with %s', (_, damage) => {
+  const pool = stuckPool('InPlacePool');
+  damage(pool);
+  expect([pool.stateAfter(1), hold(pool, { cancelDrain: true }).stateAfter(0)]).toEqual(['away 1', '']);
 });
 
 it('does not wait for an agent that has not answered its claim', () => {
@@ -116,6 +147,13 @@ describe('a draining host that has become up to date', () => {
     expect([pool.stateAfter(59), pool.stateAfter(1)]).toEqual(['', 'away 3']);
   });
 
+  it.each(['before', 'after'])('is not held against the version if it is down %s its report', (when) => {
+    const pool = stuckPool('InPlacePool', { canary: 1, soak: '10m', maxUnavailable: 2 });
+    if (when === 'after') rebootByHand(pool).after(1);
+    rebootByHand(pool.change(first, notReady)).run(8);
+    expect([pool.state(), pool.said()]).toEqual(['away 2', expect.not.stringMatching(/degraded|unhealthy/)]);
+  });
+
   it('counts as canceled for the hooks', () => {
     const pool = kinds.InPlacePool({ hooks: [{ name: 'noout', url }] }, 1);
     const caller = new Caller(pool);
@@ -143,13 +181,26 @@ describe('a draining host that has become up to date', () => {
     expect([isCordoned(pool), pool.started]).toEqual([true, [first]]);
   });
 
-  it("planNodes: is given back by the caller's isUpdated", () => {
-    class Judged extends Plain {
-      override plan() {
-        return planNodes(this.snapshot(), this.policy, this.time(), { isUpdated: ({ metadata }) => this.updated.has(metadata!.name!) });
-      }
+  class Judged extends Plain {
+    override plan() {
+      return planNodes(this.snapshot(), this.policy, this.time(), { isUpdated: ({ metadata }) => this.updated.has(metadata!.name!) });
     }
+  }
+
+  it("planNodes: is given back by the caller's isUpdated", () => {
     const pool = rebootByHand(stuck(new Judged(forced, 1)));
     expect([pool.run(30).state(), pool.pods.length, pool.report().isComplete]).toEqual(['', 1, true]);
+  });
+
+  it('planNodes: is updated again on a retry, even if no attempt is recorded and its pods stay', () => {
+    const pool = new Judged({ drainPodSelector: 'none' }, 1);
+    pool.pods = [podOf('ReplicaSet', 'shop', first)];
+    pool.after(0);
+    rebootByHand(pool)
+      .fail(first)
+      .change(first, { metadata: { annotations: { [marks.attempt]: null } } })
+      .after(1);
+    pool.retry(first).after(1);
+    expect(pool.drained()).toEqual([first]);
   });
 });

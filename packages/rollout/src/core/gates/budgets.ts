@@ -145,7 +145,11 @@ export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Bl
   const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean => phase === 'Idle' && isOfThisRollout !== true;
   if (last === undefined || !nodes.some(mayAsk)) return undefined;
   const until = isoTime(end);
-  return blocked('BUDGET_IN_USE', `${last.cause}, and the other hosts have until ${shownTime(until)} to ask`, { ...last, until });
+  return blocked('BUDGET_IN_USE', `${last.cause}, and the other hosts have until ${shownTime(until)} to ask`, {
+    ...last,
+    until,
+    shownAs: 'ASKING',
+  });
 }
 
 /** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */

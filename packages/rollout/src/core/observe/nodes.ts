@@ -66,7 +66,8 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
   const times = isRunning ? lastUpdateTimes(found) : undefined;
   const isEndKnown = times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
   const endedAt = isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
-  return { state: 'done', hasSuccess: true, isOfThisRollout: found.lastUpdate?.startsWith(`${each.target}@`), endedAt };
+  const isOfThisRollout = each.wasOnlyDrained !== true && found.lastUpdate?.startsWith(`${each.target}@`);
+  return { state: 'done', hasSuccess: true, isOfThisRollout, endedAt };
 }
 
 /** Completes the facts that a driver has just read. It takes the object over. */

@@ -126,6 +126,8 @@ function follow(context: StartContext, progress: RolloutProgress, track: Track, 
 
   if (found.state === 'waiting') {
     if (found.isPending === true) return [{ ...present, state: 'updating' }];
+    // Someone else has updated it during its drain, so it is ours to judge only for what an earlier update did to it.
+    if (found.isUpdated && state === 'updating' && own(progress.ill, name) === undefined) return [];
     return state === 'waiting' || worse.length > 0 ? [{ ...present, state: 'waiting' }] : [];
   }
   const isCompared = found.state === 'done' || found.isReturning === true;

@@ -83,6 +83,7 @@ export function waitOf(rollout: RolloutContext, input: StatusInput, open: readon
   if (open.length === 0 && proof === undefined) return input.chore && { is: 'unplanned', cause: input.chore };
   const isPlanned = (blocker: Blocker | undefined): boolean => {
     if (blocker?.code === 'AGENT') return blocker.until !== undefined;
+    if (blocker?.code === 'BUDGET_IN_USE') return blocker.shownAs === 'ASKING';
     if (blocker?.code === 'OTHER_POOL_FIRST') return input.isPlanned === true;
     return hasTrait(blocker, 'planned') && (blocker?.code !== 'SOAKING' || !wasSoakRestarted(starts?.progress));
   };

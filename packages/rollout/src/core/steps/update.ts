@@ -5,9 +5,10 @@ import { hasRetryRequest, isAtWork, isRunOver } from '@gardener-inplace/node-sta
 import { checkDrained, drainWrites } from '../../drain/writes.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
+import { cancelsDrain } from '../../node/hold.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { minute, timeoutOf } from '../../objects/time.js';
-import { awaitedTrial, whyCalledOff } from './call-off.js';
+import { awaitedTrial, whyCalledOff, whyUnwanted } from './call-off.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { drainOf } from './drain.js';
@@ -27,22 +28,30 @@ export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
 const whyStopped = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
   each.marks.claim === undefined || isDrainedElsewhere(rollout, each) ? undefined : whyCalledOff(rollout, each);
 
+const givingUp = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
+
+function callOff(rollout: UpdateContext, each: RolloutNode, cause: string): Decision | undefined {
+  const effects = givingUp().then.filter((effect) => effect !== 'remember refusal');
+  return decide('give-up', `Node/${each.name}`, `${cause}; the node is uncordoned without an update`, markNode(rollout, each, effects));
+}
+
+/** All that is done in a pool whose policy or record cannot be read: a person must still get a node back. */
+export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
+  decideEach(rollout.nodes, (each) => {
+    const isOurDrain = each.phase === 'Draining' && each.marks.claim !== undefined && !each.isGoing;
+    const cause = isOurDrain && cancelsDrain(each.node, rollout.now) ? whyUnwanted(rollout, each) : undefined;
+    return cause === undefined ? undefined : callOff(rollout, each, cause);
+  });
+
 /** Gives back the nodes whose pods do not leave, or whose drain is called off: a cordon for nothing only costs capacity. */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) return undefined;
-    const { why, then } = transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
     const cause = whyStopped(rollout, each);
-    const untouched = then.filter((effect) => effect !== 'remember refusal');
-    if (cause)
-      return decide(
-        'give-up',
-        `Node/${each.name}`,
-        `${cause}; the node is uncordoned without an update`,
-        markNode(rollout, each, untouched),
-      );
+    if (cause !== undefined) return callOff(rollout, each, cause);
     const { plan, setback } = drainOf(rollout, each) ?? {};
     if (setback === undefined) return undefined;
+    const { why, then } = givingUp();
     // A person's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
     return decide('give-up', `Node/${each.name}`, `${plan?.givenUp}; ${why}`, markNode(rollout, each, effects, setback));

@@ -21,6 +21,7 @@ import { outageOf, startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
 import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
+import { selectedPods } from '../../policy/pod-selector.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
 import { limitOfPolicy, useOfLimit } from '../../core/gates/limit.js';
@@ -133,7 +134,7 @@ export function rolloutOfNodes(snapshot: NodesSnapshot, policy: ResolvedPolicy, 
   for (const name of overlay?.lost ?? []) slots.delete(name);
   const podsOn = indexPods(pods);
   const nodes = states
-    .map((state) => rolloutNodeOf(state, { slots, podsOn }, options))
+    .map((state) => rolloutNodeOf(state, { slots, podsOn }, policy, options))
     .map((each) => withUpdateState({ slots, record }, overlay?.node(each) ?? each));
   const marked = others.filter((node) => isUpdating(poolNodeOf(node).phase) && overlay?.isUnbacked(node) !== true).map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
@@ -216,6 +217,7 @@ const reachedTargetOf = ({ metadata }: Node): string | undefined => metadata?.an
 function rolloutNodeOf(
   { node, target, phase, marks: found }: NodeState & { readonly node: Node; readonly target: string },
   { slots, podsOn }: Pick<Pool, 'slots' | 'podsOn'>,
+  { drainPodSelector }: PoolPolicy,
   options: NodesOptions,
 ): NodeFacts {
   const name = nameOf(node);
@@ -227,7 +229,7 @@ function rolloutNodeOf(
   const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
   const isInterrupted = phase === 'Draining' && hasOpenAttempt(found);
   // An empty node has nothing to lose, and may be the retry of an agent that records no attempt.
-  const isEvicting = phase === 'Draining' && options.isUpdated !== undefined && podsToDrain(podsOn(name), found.claim?.since).length > 0;
+  const isEvicting = phase === 'Draining' && podsToDrain(selectedPods(podsOn(name), drainPodSelector), found.claim?.since).length > 0;
   return {
     name,
     node,

@@ -80,7 +80,7 @@ export function planInPlacePool(snapshot: InPlacePoolSnapshot, time: string | Da
   const usable =
     rollout.driver.unreadable === undefined
       ? [...callOffs(found), ...withoutEarlySteps(found, selection, decisions), ...illMarks(found), ...cleanUps(found)]
-      : [];
+      : decisions;
   const untilNextChange = Date.parse(rollout.starts().requeueAt ?? '') - Date.parse(now) || Infinity;
   return {
     ...plan,

@@ -18,7 +18,7 @@ import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
-import { planGivenUp, planUpdates } from '../../core/steps/update.js';
+import { planCanceled, planGivenUp, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
 import { formatNodesRecord, type NodesRecord, type NodesRollout, rolloutOfNodes } from './driver.js';
@@ -100,7 +100,7 @@ export function planOf(
       rollout.isAuto,
     );
   const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
-  const decisions = unreadable === undefined ? decisionsOf(found, selection) : [];
+  const decisions = unreadable === undefined ? decisionsOf(found, selection) : compatible(rollout, planCanceled(rollout));
   return {
     record: unreadable === undefined ? next : snapshot.record!,
     decisions,

@@ -43,6 +43,7 @@ import {
   overlapOn,
   patchesAhead,
   targetOf,
+  wasOnlyDrained,
 } from './reports.js';
 import { requestsOf } from './requests.js';
 import { isOutOfService, recordOf, setAsideOf, sharingOf, unbackedClaims } from './sharing.js';
@@ -235,6 +236,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       ...(isOutOfService(useOf(each.name)) && { isLent: true, isAvailable: false, isWorking: false }),
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? (requested.target ?? target) : undefined,
       needsNoUpdate: answer === 'up-to-date' && !requests.valid.has(each.name),
+      wasOnlyDrained: wasOnlyDrained(each.marks),
       isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
       isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),

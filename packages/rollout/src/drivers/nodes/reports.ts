@@ -1,6 +1,7 @@
 // What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
 import { type InPlacePoolSpec, type InPlacePool, type Node, orderVersions, parseVersion } from '@gardener-inplace/api';
 import { replaceVariables, scriptIndex, selectsNode } from '@gardener-inplace/api/helpers';
+import type { NodeMarks } from '@gardener-inplace/node-state';
 import { hostReportOf } from '@gardener-inplace/node-state/agent';
 import {
   decodeNode,
@@ -167,6 +168,10 @@ export function hasRun(node: Node, target: string): boolean {
   if (parseRequestTarget(attempt?.target)?.base === target) return true;
   return attempt?.target === target && attempt.ended !== undefined;
 }
+
+/** Whether the node's latest slot in a round was given back. requests.ts knows what a withdrawn request leaves behind. */
+export const wasOnlyDrained = ({ lastUpdate, attempt }: NodeMarks): boolean =>
+  lastUpdate !== undefined && !isRequestTarget(lastUpdate) && !lastUpdate.startsWith(`${attempt?.target}@`);
 
 const claimsOfRounds = (nodes: readonly Node[]) =>
   nodes.flatMap((node) => {

@@ -32,6 +32,7 @@ it.each([
 ])('with the interval %s, the blocked node is tried after %d minutes if no other asks', (interval, minutes) => {
   const pool = asking([first], undefined, interval);
   expect([pool.stateAfter(0), pool.stateAfter(minutes)]).toEqual(['', '']);
+  expect(pool.report().poolStatus.needsPerson).toBeUndefined();
   expect(pool.stateAfter(1)).toBe('away 1');
 });
 
