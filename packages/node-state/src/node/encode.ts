@@ -52,6 +52,8 @@ interface Context extends EncodeContext {
   /** Names the pool on its candidates. */
   readonly pool?: string | undefined;
   readonly obstacle?: Obstacle | undefined;
+  /** The node is under a planner, whose `last-update` also names slots that were given back. */
+  readonly isPlanned?: boolean;
 }
 
 /**
@@ -106,13 +108,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.selected] = null;
     draft.annotations[marks.selectedFor] = null;
   },
-  claim: (draft, found, { claim }, node) => {
+  claim: (draft, found, { claim, isPlanned }, node) => {
     if (claim === undefined) return;
     if (found.claim === undefined) draft.annotations[marks.taintsBefore] = taintsBefore(node);
     if (claim.target !== found.claim?.target) draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.target] = claim.target;
     draft.annotations[marks.selectedSince] = claim.since;
-    keepAttemptOpen(draft, found);
+    if (isPlanned) keepAttemptOpen(draft, found);
   },
   'drop claim': (draft) => {
     draft.annotations[marks.target] = null;
@@ -164,12 +166,12 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
     else draft.condition = conditionAt('ReadyForUpdate', now);
   },
-  'close gate': (draft, found, { now }, node) => {
+  'close gate': (draft, found, { now, isPlanned }, node) => {
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
-    keepAttemptOpen(draft, found);
+    if (isPlanned) keepAttemptOpen(draft, found);
     // A request to retry answers the failure, so it stays until the node starts over.
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.

@@ -63,7 +63,8 @@ export function markNode(
   facts: { claim?: Claim; message?: string; obstacle?: Obstacle | undefined } = {},
 ): readonly Write[] {
   const { vocabulary, owner } = policy;
-  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, pool, keepsSelection: selection === 'by-person', ...facts });
+  const keepsSelection = selection === 'by-person';
+  const patch = encodeEffects(node, found, effects, { vocabulary, owner, now, pool, keepsSelection, isPlanned: true, ...facts });
   return patch === undefined ? [] : [nodePatch(node, patch)];
 }
 
