@@ -16,7 +16,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { stageOfSoak } from '../../core/proof/state.js';
 import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
-import { findCondition, isReady, lazy, nameOf, own } from '../../objects/helpers.js';
+import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import { reasons, recordUnreadable } from '../../objects/reasons.js';
 import { minute } from '../../objects/time.js';
@@ -26,7 +26,7 @@ import { withPodHold } from '../../policy/rules.js';
 import type { Gate } from '../../core/gate.js';
 import type { NodeFacts } from '../../core/node.js';
 import { isLeftOut, isNamesake } from '../../core/record/set-aside.js';
-import { quoted } from '../../core/status/evidence.js';
+import { awaitedPool, poolsBefore } from './after.js';
 import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
 import {
@@ -37,7 +37,6 @@ import {
   hasDiedLate,
   hasRoundEnded,
   hasRun,
-  hostStateOf,
   isRoundSettled,
   oldAgentOn,
   overlapOn,
@@ -63,38 +62,6 @@ function readPool({ pool, review }: InPlacePoolSnapshot) {
   // The review of a malformed pool ends before the rules for its checks and hooks.
   const isUsable = checked.ok && errors.every(({ field }) => /^spec\.(?:kubernetesVersion|after)\b/.test(field));
   return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
-}
-
-/**
- * The first pool of `after` that is not complete. Its status may not show yet that one of its nodes needs an update. The wait is planned
- * for as long as that pool can end it by itself.
- */
-function awaitedPool({ pool, pools }: InPlacePoolSnapshot, nodes: readonly Node[]): { blocker: Blocker; isPlanned?: true } | undefined {
-  for (const name of pool.spec.after ?? []) {
-    const wait = (but: string, help?: string) => ({ blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }) });
-    const other = pools.find((each) => nameOf(each) === name);
-    if (other === undefined) return wait('but does not exist', 'create it, or remove it from after');
-    const [complete, stuck, setAside] = [findCondition(other, 'Complete'), findCondition(other, 'Blocked'), setAsideOf(other, nodes)];
-    const members = nodes.filter((node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)));
-    const isDue = (node: Node) =>
-      hostStateOf(poolView(node, name).node) !== 'up-to-date' && patchesAhead(node, other.spec.kubernetesVersion) !== 1;
-    if (complete?.status !== 'True' || complete.observedGeneration !== other.metadata?.generation || members.some(isDue))
-      return stuck?.status === 'True'
-        ? wait(`and needs manual action (${quoted(stuck.message ?? '')})`)
-        : { ...wait('and is not complete'), isPlanned: true };
-    const down = members.find((node) => !isReady(node));
-    // Another pool may be rebooting it.
-    if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase))
-      return { ...wait(`and its node ${nameOf(down)} is being updated`), isPlanned: true };
-    if (down !== undefined) return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
-  }
-  return undefined;
-}
-
-function poolsBefore(pool: InPlacePool, pools: readonly InPlacePool[]): ReadonlySet<string> {
-  const names = new Set(pool.spec.after);
-  for (const name of names) for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? []) names.add(earlier);
-  return names;
 }
 
 /** A record that cannot be read may have a slot for any control plane node of its pool. */

@@ -89,7 +89,7 @@ describe('explainNodePool', () => {
 
   it.each([[draining], [waiting], [node('idle')]])('names the pod and budget that block a drain (%#)', (found) => {
     const { nodes } = report({ nodes: [found], pods: [pod(found.metadata!.name!)], budgets: [budget(2, 0)] });
-    expect(nodes[0]?.detail).toMatch(/pod shop\/web-.*shop\/web.*add (replicas|or uncordon a node)/);
+    expect(nodes[0]?.detail).toMatch(/pod shop\/web-.*shop\/web.*(run at least 3 replicas|add or uncordon a node)/);
   });
 
   it('warns if no pod starts on an updated node', () => {
