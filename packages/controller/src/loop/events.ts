@@ -154,7 +154,9 @@ export function createPoolEvents(pool: string, { log, recorder }: Outlets, { nod
     const node = subject.slice('Node/'.length);
     // A canary is released a second time after its soak. Without a Machine, a move only notes the node's target.
     const isBack = kind === 'release' && lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');
-    return isBack || kind === 'move' ? undefined : send(kind, { regarding: nodeNamed(node), note });
+    if (isBack || kind === 'move') return undefined;
+    // A series keeps its first note, and each drain may end for another reason.
+    return send(kind, { regarding: nodeNamed(node), note, ...(kind === 'give-up' && { action: `Draining${fnv32a(note)}` }) });
   }
 
   return {
