@@ -57,7 +57,7 @@ export const recovering: CommandGroup = {
     {
       name: 'hold',
       positionals: 'NODE…',
-      summary: 'leave nodes out of rollouts for a while',
+      summary: 'leave nodes out of rollouts for a while, or call off a drain',
       about: [
         'Rollouts skip a held node and continue with the others, until the hold ends or you run release. A plain hold does not stop a drain that has begun. If a node has failed or is gone, use set-aside.',
         'With --cancel-drain, a node that is being drained is uncordoned. Evicted pods do not return. The command refuses if the update has been ordered, if the node may be half updated, or if Gardener drains it. All nodes are checked first.',

@@ -12,7 +12,7 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { readCancelable, writeCancellation } from '../steering/cancel-drain.js';
-import { drainStateOf } from '../steering/drain-state.js';
+import { type DrainState, drainStateOf } from '../steering/drain-state.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { reasonOf } from '../steering/reason.js';
@@ -37,7 +37,7 @@ export async function execute(call: Call): Promise<number> {
       // The server's answer shows whether a selection came first.
       const after = isSent ? await cluster.target.patch<Node>(resources.nodes, { name }, { type: 'merge', body }, options) : node;
       writeLine(call.stdout, resultLine(call, node, hold));
-      const warning = hold === undefined ? warningOfRelease(after) : warningOfHold(call, after);
+      const warning = hold === undefined ? warningOfRelease(after) : warningOfHold(call, after, hold);
       if (warning !== undefined) writeLine(call.stderr, `warning: node/${name} ${warning}`);
     }
     const isChanged = nodes.some((node) => differs(node, hold));
@@ -56,11 +56,12 @@ function resultLine(call: Call, node: Node, hold: Hold | undefined): string {
 const warningOfRelease = (node: Node): string | undefined =>
   decodeNode(node).phase === 'Failed' ? 'has failed; retry it, or release it with --failed if its pool is gone' : undefined;
 
-function warningOfHold(call: Call, node: Node): string | undefined {
+function warningOfHold(call: Call, node: Node, hold: Hold): string | undefined {
   const state = drainStateOf(node);
   if (state === 'none' || state === 'conducted') return undefined;
+  if (state === 'failed') return 'has failed, and a hold does not change that; retry it, or set it aside';
   if (state !== 'ours') return 'is already selected; the hold does not stop an update that has begun';
-  const command = commandsFor(call, '').cancelDrain(nameOf(node));
+  const command = commandsFor(call, '').cancelDrain(nameOf(node), hold);
   return `is being drained, and a plain hold does not stop an update that has begun; to get the node back, run ${command}`;
 }
 
@@ -72,15 +73,17 @@ async function cancelDrains(call: Call, cluster: Cluster, names: readonly string
     const isSent = differs(each.node, hold) && dryRun !== 'client';
     const state = isSent ? await writeCancellation(call, cluster, each, holdPatch(hold), dryRun === 'server') : each.state;
     writeLine(call.stdout, resultLine(call, each.node, hold));
-    const check = `to see that it has, run ${commandsFor(call).explain(name)}`;
-    const note =
-      state === 'none'
-        ? 'is not being drained'
-        : `is uncordoned once ${state === 'conducted' ? 'roll' : 'its controller'} has seen the hold; ${check}`;
-    if (dryRun === 'none') writeLine(call.stderr, `note: node/${name} ${note}`);
+    writeLine(call.stderr, `note: node/${name} ${noteOn(state, dryRun !== 'none')}`);
   }
   const isChanged = found.some(({ node }) => differs(node, hold));
   return exitCodeFor(call, isChanged);
+}
+
+function noteOn(state: DrainState, isDryRun: boolean): string {
+  if (state === 'none') return 'is not being drained';
+  if (isDryRun) return 'is being drained, and the hold would cancel that';
+  const program = state === 'conducted' ? 'roll' : 'its controller';
+  return `is uncordoned once ${program} has seen the hold; the next node is then drained, unless you pause the pool`;
 }
 
 /** Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that its update is finished. */

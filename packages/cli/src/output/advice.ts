@@ -26,8 +26,8 @@ export interface Advice {
   isAmbiguous(name: string): boolean;
   /** Whether other pools select the node too. */
   isShared(node: string): boolean;
-  /** Whether `hold --cancel-drain` would end a drain of the node that no hold has ended yet. */
-  isCancelable(node: string): boolean;
+  /** The command that calls off the node's drain. Undefined if it would be refused, or a hold has done so. */
+  callOff(node: string): string | undefined;
   /** Whether `roll` can select the pool's nodes. */
   isRollable(): boolean;
   /** Replaces "no action needed" where that may not be true. */

@@ -1,6 +1,6 @@
 // Every command that a message advises. Each repeats the flags that say which cluster or files are meant, so that it can be pasted.
 import { marks } from '@gardener-inplace/api';
-import type { SetAside } from '@gardener-inplace/rollout';
+import type { Hold, SetAside } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 
 type Words = readonly string[];
@@ -49,7 +49,9 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
     features: (version: string) => lineOf('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
     agentRoles: (pool: string) => lineOf('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
     retry: (nodes: Words) => inCluster('retry', ...some(nodes)),
-    cancelDrain: (node: string) => inCluster('hold', node, '--cancel-drain'),
+    // The command replaces a hold, so it repeats the one that the node has.
+    cancelDrain: (node: string, { until, reason }: Hold = {}) =>
+      inCluster('hold', node, '--cancel-drain', ...flag('--until', until), ...(reason ? [`--reason=${reason}`] : [])),
     release: (nodes: Words) => inCluster('release', ...some(nodes)),
     releaseFailed: (node: string) => inCluster('release', node, '--failed'),
     resume: (pool: string) => inCluster('resume', pool),

@@ -19,8 +19,8 @@ const mostNodes = 5;
 /** @param asked the node that the person has asked about. Default: those whose drain is stuck. */
 export function callOffBlocks({ report, advice }: ReportedPool, asked?: NodeReport): readonly (readonly string[])[] {
   const nodes = asked === undefined ? report.nodes.filter(isStuck) : [asked];
-  const names = nodes.flatMap(({ node, phase }) => (phase === 'Draining' && advice.isCancelable(node) ? node : [])).slice(0, mostNodes);
-  if (names.length === 0) return [];
-  const title = `If you need ${names.length === 1 ? names[0] : 'a node'} back before its update, call off its drain:`;
-  return [[title, ...names.map((name) => `  ${advice.commands.cancelDrain(name)}`)]];
+  const draining = nodes.filter(({ phase }) => phase === 'Draining');
+  const commands = draining.flatMap(({ node }) => advice.callOff(node) ?? []).slice(0, mostNodes);
+  if (commands.length === 0) return [];
+  return [['If you need a node back before its update, call off its drain:', ...commands.map((command) => `  ${command}`)]];
 }

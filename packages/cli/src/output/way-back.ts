@@ -29,9 +29,6 @@ export function wayBackText(pool: string, { wayBack }: PoolStatus, commands: Com
   return [
     ...(notes.length === 0 ? [] : [notes.map((note) => `note: pool ${pool}: ${note}`)]),
     ...section(`To ${aim} the old nodes of pool ${pool}:`, [...commands.cordon(cordon, cordonOwner), ...deletions]),
-    ...section(
-      `To undo the way back in pool ${pool}, after you have repaired the application or set a fixed version:`,
-      commands.uncordon(uncordon),
-    ),
+    ...section(`To undo the way back in pool ${pool}, once you have a repair or a new version:`, commands.uncordon(uncordon)),
   ];
 }

@@ -37,6 +37,7 @@ const failuresIn = ({ nodes, poolStatus }: PoolFigures['report']): ReturnType<Ad
 /** @param report asked for only if a sentence needs it */
 export function adviceFor(call: Pick<Call, 'flags' | 'now'>, loaded: LoadedPools, pool: Pool, report: () => PoolFigures['report']): Advice {
   const { objects } = loaded;
+  const commands = commandsFor(call, pool.namespace);
   const members = once(() => new Map(pool.members().map((member) => [member.name, member])));
   const nodes = once(() => new Map(objects.nodes.map((node) => [nameOf(node), node])));
   function inPlacePools(name: string): readonly string[] {
@@ -45,18 +46,19 @@ export function adviceFor(call: Pick<Call, 'flags' | 'now'>, loaded: LoadedPools
   }
   return {
     pool,
-    commands: commandsFor(call, pool.namespace),
+    commands,
     argument: once(() => argumentOf(pool, objects)),
     failures: once(() => failuresIn(report())),
     // A node that has moved to another InPlacePool is retried there.
     isMember: (name) => members().has(name) || inPlacePools(name).length > 0,
     isAmbiguous: (name) => !members().has(name),
     isShared: (name) => inPlacePools(name).length > 1,
-    isCancelable(name) {
+    callOff(name) {
       const member = members().get(name);
-      const state = member && drainStateOf(member.node, member);
-      const hold = member && holdOf(member.node, nowOf(call));
-      return state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
+      if (member === undefined) return undefined;
+      const [state, hold] = [drainStateOf(member.node, member), holdOf(member.node, nowOf(call))];
+      const isOfUse = state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
+      return isOfUse ? commands.cancelDrain(name, hold) : undefined;
     },
     isRollable: once(() => pool.mayBeConducted && hasLabelledNodes(objects, pool.name)),
   };
@@ -71,6 +73,6 @@ export const conductorAdvice = (call: Pick<Call, 'flags'>, pool: string, { nodes
   isMember: () => true,
   isAmbiguous: (name) => !nodes.some((node) => node.name === name && node.blocker?.code !== 'NODE_LOST'),
   isShared: () => false,
-  isCancelable: () => false,
+  callOff: () => undefined,
   isRollable: () => true,
 });

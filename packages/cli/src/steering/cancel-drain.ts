@@ -20,6 +20,7 @@ interface Cancelable {
 
 const refusals: Readonly<Partial<Record<DrainState, readonly [code: string, detail: string, help: string]>>> = {
   ordered: ['UPDATE_RUNNING', 'its drain is over, and its update has been ordered', 'for where the update stands'],
+  failed: ['FAILED', 'its update has failed, so it stays cordoned until an update succeeds', 'for how to retry it'],
   'half-updated': [
     'UPDATE_RUNNING',
     'an earlier attempt may have left the node half updated, so it stays cordoned until an update succeeds',

@@ -13,15 +13,17 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import type { PoolMember } from '../pools/pool.js';
 
-/** `conducted`: `roll` drains the node, and stops for any hold. `ours`: it takes `--cancel-drain`. The last three cannot be stopped. */
-export type DrainState = 'none' | 'conducted' | 'ours' | 'ordered' | 'half-updated' | 'gardener';
+/** `conducted`: `roll` drains the node, and stops for any hold. `ours`: it takes `--cancel-drain`. The others cannot be stopped. */
+export type DrainState = 'none' | 'conducted' | 'ours' | 'ordered' | 'failed' | 'half-updated' | 'gardener';
 
 /** @param member the node in its pool. A program may embed the planner without showing the plugin a pool. */
 export function drainStateOf(given: Node, member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>): DrainState {
   const node = readableNode(given);
   const { phase, marks: found } = decodeNode(node);
   // The pool also knows of a timeout, and of an update whose labels were removed.
-  if ([phase, member?.phase ?? phase].some((each) => holdsSlot(each) && each !== 'Draining')) return 'ordered';
+  const phases = [phase, member?.phase ?? phase];
+  if (phases.includes('Failed')) return 'failed';
+  if (phases.some((each) => holdsSlot(each) && each !== 'Draining')) return 'ordered';
   // A node with our claim is ours until a machine controller shows that it has taken it up.
   const isTakenUp = found.claim === undefined ? isDrainedByMachineController(found) : isTakenUpElsewhere(found);
   const isGardeners = node.metadata?.labels?.[marks.pool] !== undefined && isTakenUp;

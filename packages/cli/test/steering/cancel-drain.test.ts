@@ -51,7 +51,7 @@ it.each<[string, given.Situation, string, string]>([
 
 it.each<[string, given.Situation, string, string]>([
   ['has its order', after(inDrain, change('os-1', ordered)), 'os-1', 'its update has been ordered (UPDATE_RUNNING)'],
-  ['has failed', inPlace({}, 1), 'os-1', 'its update has been ordered'],
+  ['has failed', inPlace({}, 1), 'os-1', 'its update has failed'],
   ['is retried', after(inDrain, change('os-1', retried)), 'os-1', 'half updated'],
   ['roll has handed over', after(shoot(), change('gpu-1', selected)), 'gpu-1', "Gardener's own components drain this node"],
   ['a machine controller drains', after(shoot(), change('gpu-1', takenUp)), 'gpu-1', 'NOT_SUPPORTED'],
@@ -104,6 +104,12 @@ it.each<[string, given.Situation, string]>([
   landscape = await start();
   const { stdout } = await landscape.inplace(...line.split(' '));
   expect([stdout.includes('Draining'), stdout.includes('--cancel-drain')]).toEqual([true, false]);
+});
+
+it.each(['hold os-1 --until 2026-12-01T18:00:00Z --reason exam', 'explain os-1'])('the advice of %s keeps the hold', async (line) => {
+  landscape = await after(inDrain, 'hold os-1 --until 2026-12-01T18:00:00Z --reason exam')();
+  const { stdout, stderr } = await landscape.inplace(...line.split(' '));
+  expect(stdout + stderr).toContain('hold os-1 --cancel-drain --until 2026-12-01T18:00:00Z --reason=exam');
 });
 
 it('a plain hold names the flag only while a drain is running that it does not stop', async () => {
