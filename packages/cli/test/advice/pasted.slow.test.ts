@@ -21,10 +21,16 @@ const manual = withMachines('Manual');
 
 const fails = (name: string) => change(name, given.failing);
 const labelled = (name: string) => change(name, (node) => marked(node, { [marks.pool]: 'gpu' }));
-const relabelled = change('os-1', (node) => {
+const withoutPoolLabel = change('os-1', (node) => {
   const { 'node-role.kubernetes.io/os': _, ...labels } = node.metadata?.labels ?? {};
   return { ...node, metadata: { ...node.metadata, labels } };
 });
+/** Only its record shows the pool that such a node was its own. */
+function relabelled(landscape: Landscape): void {
+  const uid = landscape.node('os-1').metadata?.uid;
+  recording({ tracked: [{ name: 'os-1', uid, startedAt: '2026-11-30T11:30:00Z', state: 'updating', hasFailed: true }] })(landscape);
+  withoutPoolLabel(landscape);
+}
 const unreachable = change('os-1', (node) => withCondition(node, 'Ready', 'Unknown'));
 const strayed = change('gpu-1', () => gpuNode('gpu-1', { [marks.selected]: 'true' }, 'UpdateSuccessful'));
 const drainedByProvider = change('gpu-1', (node) =>
