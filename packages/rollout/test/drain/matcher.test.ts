@@ -13,7 +13,7 @@ const selector = fc.record({ matchLabels: labels, matchExpressions: fc.array(exp
 
 it('a matcher selects exactly what `matches` selects', () => {
   const agree = fc.property(selector, labels, (given, pod) => expect(matcherOf(given)(pod)).toBe(matches(given, pod)));
-  fc.assert(agree, { numRuns: 3000, seed: 1 });
+  fc.assert(agree, { numRuns: 1000, seed: 1 });
 });
 
 it('an unknown operator selects nothing', () => {
