@@ -51,7 +51,7 @@ it.each(cases)('$title: $way ends $code', async ({ code, finding, before, policy
 
 const noObstacles = [
   // These end by themselves.
-  ...['DRAIN', 'DRAIN_GIVEN_UP', 'LEAVING_LOAD_BALANCERS', 'LONG_GRACE_PERIOD', 'MACHINE_CONTROLLER', 'QUEUED'],
+  ...['ASKING', 'DRAIN', 'DRAIN_GIVEN_UP', 'LEAVING_LOAD_BALANCERS', 'LONG_GRACE_PERIOD', 'MACHINE_CONTROLLER', 'QUEUED'],
   // These let the drain go on.
   ...['BARE_POD', 'DO_NOT_DISTURB', 'LOCAL_DATA', 'MISSING_FEATURES', 'RUNNING_JOB', 'SINGLE_REPLICA'],
 ];
