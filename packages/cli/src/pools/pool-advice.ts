@@ -56,7 +56,8 @@ export function adviceFor(call: Pick<Call, 'flags' | 'now'>, loaded: LoadedPools
     callOff(name) {
       const member = members().get(name);
       if (member === undefined) return undefined;
-      const [state, hold] = [drainStateOf(member.node, member), holdOf(member.node, nowOf(call))];
+      const state = drainStateOf(member.node, member);
+      const hold = holdOf(member.node, nowOf(call));
       const isOfUse = state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;
       return isOfUse ? commands.cancelDrain(name, hold) : undefined;
     },
