@@ -28,16 +28,18 @@ const conducted = (node: Node): Node => ({
 const selected = (node: Node): Node => marked(node, { [marks.selected]: 'true' });
 const takenUp = (node: Node): Node => withCondition(selected(node), marks.inPlaceCondition, 'True', 'SelectedForUpdate');
 const lease = (name: string) => putLease(namespace, name, renewed('11:59:58'));
-const [weLead, managerLeads, providerRuns] = ['gardener-inplace-controller', 'machine-controller-manager', 'machine-controller'].map(lease);
+const weLead = lease('gardener-inplace-controller');
+const managerLeads = lease('machine-controller-manager');
+const providerRuns = lease('machine-controller');
 
 const inDrain = after(inPlace(), change('os-1', draining));
-const manualInDrain = after(withMachines('Manual'), weLead!, change('gpu-1', draining), change('gpu-1', selected));
+const manualInDrain = after(withMachines('Manual'), weLead, change('gpu-1', draining), change('gpu-1', selected));
 const embedded = () => startPlainCluster([draining({ kind: 'Node', metadata: { name: 'n' } })]);
 
 it.each<[string, given.Situation, string, string]>([
   ['an InPlacePool drains', inDrain, 'os-1', 'once its controller has seen'],
   ['a person has selected', after(inDrain, change('os-1', selected)), 'os-1', 'once its controller has seen'],
-  ['our controller drains', after(withMachines('Auto'), weLead!, providerRuns!, change('gpu-1', draining)), 'gpu-1', 'its controller'],
+  ['our controller drains', after(withMachines('Auto'), weLead, providerRuns, change('gpu-1', draining)), 'gpu-1', 'its controller'],
   ['it drains in a manual pool', manualInDrain, 'gpu-1', 'its controller'],
   ['roll drains', after(shoot(), change('gpu-1', conducted)), 'gpu-1', 'once roll has seen'],
   ['an unknown program drains', embedded, 'n', 'its controller'],
@@ -55,8 +57,8 @@ it.each<[string, given.Situation, string, string]>([
   ['is retried', after(inDrain, change('os-1', retried)), 'os-1', 'half updated'],
   ['roll has handed over', after(shoot(), change('gpu-1', selected)), 'gpu-1', "Gardener's own components drain this node"],
   ['a machine controller drains', after(shoot(), change('gpu-1', takenUp)), 'gpu-1', 'NOT_SUPPORTED'],
-  ['a machine controller is about to drain', after(manualInDrain, providerRuns!), 'gpu-1', 'NOT_SUPPORTED'],
-  ['waits under machine-controller-manager', after(withMachines('Auto'), managerLeads!), 'gpu-1', 'NOT_SUPPORTED'],
+  ['a machine controller is about to drain', after(manualInDrain, providerRuns), 'gpu-1', 'NOT_SUPPORTED'],
+  ['waits under machine-controller-manager', after(withMachines('Auto'), managerLeads), 'gpu-1', 'NOT_SUPPORTED'],
   [
     'gardenlet drains',
     after(

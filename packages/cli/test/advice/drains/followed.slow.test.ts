@@ -27,7 +27,8 @@ it.each(cases)('$title: $way ends $code', async ({ code, finding, before, policy
   await world.pass(3);
   expect(world.isUpdated()).toBe(false);
 
-  const [status, explained] = [await world.inplace('status'), await world.inplace(`explain ${drained}`)];
+  const status = await world.inplace('status');
+  const explained = await world.inplace(`explain ${drained}`);
   expect(status).toContain(`${code}: ${drained}`);
   // The notes of `explain` repeat drain-check, and must not stand in for the node's own reason.
   const reason = explained.split('\n').find((line) => line.startsWith(`  ${code}: `)) ?? explained;
