@@ -67,7 +67,8 @@ function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside
 const helps: Readonly<Record<string, string>> = {
   NOT_IN_SERVICE: 'use --because repair or --because gone',
   NOT_A_NODE: 'use --because accepted',
-  UPDATE_RUNNING: 'try again when it has ended or failed; to get back a node that is still being drained, use hold with --cancel-drain',
+  UPDATE_RUNNING:
+    'try again when it has ended or failed; explain says what a drain waits for, and hold with --cancel-drain gives back a node that is not half updated',
   TOO_MANY_SET_ASIDE: 'take the decision back with --undo for nodes that are gone',
 };
 

@@ -1,6 +1,6 @@
 import { type Condition, type InPlaceReason, marks, type Node } from '@gardener-inplace/api';
 import { inPlaceConditionFor } from './condition.js';
-import { hasOpenAttempt, isCordonOfMachineController } from './decode.js';
+import { isCordonOfMachineController } from './decode.js';
 import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';
 import { exclusionRemoval } from './load-balancers.js';
 import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
@@ -108,13 +108,12 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.selected] = null;
     draft.annotations[marks.selectedFor] = null;
   },
-  claim: (draft, found, { claim, isPlanned }, node) => {
+  claim: (draft, found, { claim }, node) => {
     if (claim === undefined) return;
     if (found.claim === undefined) draft.annotations[marks.taintsBefore] = taintsBefore(node);
     if (claim.target !== found.claim?.target) draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.target] = claim.target;
     draft.annotations[marks.selectedSince] = claim.since;
-    if (isPlanned) keepAttemptOpen(draft, found);
   },
   'drop claim': (draft) => {
     draft.annotations[marks.target] = null;
@@ -159,19 +158,21 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     Object.assign(draft.labels, labels);
     Object.assign(draft.annotations, annotations);
   },
-  'add ready': (draft, found, { vocabulary, now }) => {
-    if (found.claim !== undefined) draft.annotations[marks.readyFor] = claimId(found.claim);
+  'add ready': (draft, found, { vocabulary, now, isPlanned }) => {
+    const { claim, lastUpdate = '' } = found;
+    if (claim !== undefined) draft.annotations[marks.readyFor] = claimId(claim);
+    // An earlier slot for this target must not pass for the end of the attempt that is ordered now.
+    if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`)) draft.annotations[marks.lastUpdate] = null;
     draft.annotations[marks.readySince] = now;
     draft.annotations[marks.reboot] = null;
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
     else draft.condition = conditionAt('ReadyForUpdate', now);
   },
-  'close gate': (draft, found, { now, isPlanned }, node) => {
+  'close gate': (draft, found, { now }, node) => {
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
-    if (isPlanned) keepAttemptOpen(draft, found);
     // A request to retry answers the failure, so it stays until the node starts over.
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
@@ -245,13 +246,6 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   },
   'written by its actor': () => undefined,
 };
-
-/** An earlier slot for the same target, such as one that was given back, must not pass for the end of this attempt once the claim changes. */
-function keepAttemptOpen(draft: Draft, found: NodeMarks): void {
-  const { claim, attempt, lastUpdate = '', results } = found;
-  const hasBegun = claim !== undefined && (results.length > 0 || hasOpenAttempt(found));
-  if (hasBegun && lastUpdate.startsWith(`${attempt?.target}@`)) draft.annotations[marks.lastUpdate] ??= null;
-}
 
 /** A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A later cordon is not its own. */
 function isCordonOfConductor(node: Node, found: NodeMarks): boolean {

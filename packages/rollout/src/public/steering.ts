@@ -96,7 +96,6 @@ export function retryWrite(given: ObjectInput<Node>, options: RetryOptions): Res
     now,
     owner: '',
     ...(target !== undefined && { claim: { target, since: now } }),
-    isPlanned: true,
     keepsSelection: isManaged || !isAuto || found.claim === undefined,
   });
   return writeOf(node, patch && isGardenlets(node, found) ? withDrainRequest(patch, found, now) : patch);

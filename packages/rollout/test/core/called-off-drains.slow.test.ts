@@ -8,12 +8,17 @@ import { Plain } from '../stories/plain-pools.js';
 import { first, notReady, podOf, type Rollout, second, third } from '../stories/world.js';
 import { Caller, url } from './calls/caller.js';
 
-/** The drain of the first node stands still, because a webhook refuses to let its pod go. */
-function stuck<Pool extends Rollout>(pool: Pool): Pool {
+/** The first node gets a pod, and a webhook refuses to let it go. */
+function block<Pool extends Rollout>(pool: Pool): Pool {
   pool.pods = [podOf('ReplicaSet', 'shop', first)];
   pool.refusal = () => 'no';
   pool.evictions = {};
-  pool.after(0);
+  return pool;
+}
+
+/** The drain of the first node stands still. */
+function stuck<Pool extends Rollout>(pool: Pool): Pool {
+  block(pool).after(0);
   expect(pool.state()).toBe('away 1');
   return pool;
 }
@@ -78,6 +83,26 @@ describe.each(claiming)('%s', (kind) => {
     expect(isCordoned(pool)).toBe(true);
   });
 
+  it('keeps it at the timeout of a blocked retry, and updates it once its pod has left', () => {
+    const pool = kinds[kind]({ drainTimeout: '20m', onDrainTimeout: 'give-back' }, 1);
+    pool.after(0);
+    pool.fail(first).after(1);
+    block(pool).retry(first).run(30);
+    expect([isCordoned(pool), pool.drained(), pool.said()]).toEqual([true, [], expect.not.stringContaining('is canceled at')]);
+
+    pool.refusal = () => undefined;
+    pool.run(10).update(first);
+    pool.after(10);
+    expect(pool.report().isComplete).toBe(true);
+  });
+
+  it('gives it back at the timeout if its last update ran under another orchestrator', () => {
+    const attempt = JSON.stringify({ bootID: 'b', started: '2026-01-01T00:00:00Z', ended: '2026-01-01T00:10:00Z' });
+    const pool = kinds[kind]({ drainTimeout: '20m', onDrainTimeout: 'give-back' }, 1);
+    stuck(pool.change(first, { metadata: { annotations: { [marks.attempt]: attempt } } })).run(30);
+    expect(isCordoned(pool)).toBe(false);
+  });
+
   it('says that the node is about to come back', () => {
     expect(hold(stuckPool(kind), { cancelDrain: true }).said()).toContain('a hold has canceled its drain, so it is uncordoned next');
   });
@@ -96,15 +121,37 @@ it("takes back a person's selection, so that a release starts no drain", () => {
   expect(decodeNode(pool.node(first)).phase).toBe('Candidate');
 });
 
+it('gives back a node whose agent never began, and which an earlier version had updated', () => {
+  const pool = kinds.InPlacePool({ updateTimeout: '20m' }, 1);
+  pool.update(first);
+  pool.run(10).newVersion().run(30);
+  block(pool).retry(first).after(1);
+  expect(isCordoned(pool)).toBe(true);
+  hold(pool, { cancelDrain: true }).after(1);
+  expect(isCordoned(pool)).toBe(false);
+});
+
+it('lets no node follow a canary that asked again, was given back, and cannot answer', () => {
+  const pool = kinds.InPlacePool({ canary: 1, soak: '10m' }, 3);
+  pool.update(first);
+  block(pool).updated.delete(first);
+  pool.after(1);
+  expect(isCordoned(pool)).toBe(true);
+  const report = JSON.parse(pool.node(first).metadata!.annotations![marks.hostReport]!) as object;
+  pool.silent.add(first);
+  pool.change(first, { metadata: { annotations: { [marks.hostReport]: JSON.stringify({ ...report, state: 'error' }) } } });
+  hold(pool, { cancelDrain: true }).run(60);
+  expect([isCordoned(pool), pool.started]).toEqual([false, [first, first]]);
+});
+
 it('gives back a node that has asked again in the round in which it was updated', () => {
   const pool = kinds.InPlacePool({}, 3);
   pool.update(first);
   pool.updated.delete(first);
-  Object.assign(pool, { pods: [podOf('ReplicaSet', 'shop', first)], refusal: () => 'no', evictions: {} });
-  pool.update(second);
+  const reached = decodeNode(pool.node(first)).marks.attempt!.target;
+  block(pool).update(second);
   if (pool.drained().includes(third)) pool.update(third);
-  const { claim, attempt } = decodeNode(pool.node(first)).marks;
-  expect([isCordoned(pool), claim?.target]).toEqual([true, attempt?.target]);
+  expect([isCordoned(pool), decodeNode(pool.node(first)).marks.claim?.target]).toEqual([true, reached]);
   hold(pool, { cancelDrain: true }).after(0);
   expect(isCordoned(pool)).toBe(false);
 });
@@ -166,6 +213,15 @@ describe('a draining host that has become up to date', () => {
     pool.after(0);
     pool.fail(first).after(1);
     rebootByHand(pool.retry(first)).after(1);
+    expect(pool.drained()).toEqual([first]);
+  });
+
+  it('stays if it is retried before its failure was seen, and an earlier drain was called off', () => {
+    const pool = hold(stuck(kinds.InPlacePool({}, 1)), { cancelDrain: true });
+    pool.after(1);
+    pool.refusal = () => undefined;
+    hold(pool, undefined).run(4).fail(first).retry(first);
+    rebootByHand(pool).after(1);
     expect(pool.drained()).toEqual([first]);
   });
 

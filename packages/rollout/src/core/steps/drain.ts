@@ -8,6 +8,7 @@ import { type DrainPlan, isLeftForLast, planDrain, whyLeaving } from '../../drai
 import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { leftAttached, leftInUse } from '../../drain/volumes.js';
+import { isHalfUpdated } from '../../node/history.js';
 import { findCondition, isTerminating, podName } from '../../objects/helpers.js';
 import { isoTime, minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
@@ -120,7 +121,10 @@ function drainOfPods(rollout: RolloutContext, each: RolloutNode, since: string):
   const stuck = resisting.filter(({ pod }) => asked.includes(pod)).sort((a, b) => Number(!a.eviction) - Number(!b.eviction));
   const isGuarded = !isUnlimited && remaining.some((pod) => !deletable.includes(pod) && !isTerminating(pod));
   const isOpenEnded = asking.isInGap && (endsByForce || policy.onDrainTimeout === 'force');
-  const unlessWaiting = (end: number): number => (policy.onDrainTimeout === 'wait' ? Infinity : end);
+  const wouldGiveBack = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !endsByForce;
+  // An attempt without a target ran under another orchestrator, which leaves no note of its success.
+  const mustStay = wouldGiveBack && isHalfUpdated(each) && each.marks.attempt?.target !== undefined;
+  const unlessWaiting = (end: number): number => (policy.onDrainTimeout === 'wait' || mustStay ? Infinity : end);
   const drain = {
     plan,
     stuck,
@@ -142,7 +146,7 @@ function drainOfPods(rollout: RolloutContext, each: RolloutNode, since: string):
     };
   if (isUnlimited) return drain;
   const standsStill = stuck.length > 0 && stuck.length === asked.length;
-  const givesBack = (policy.onDrainTimeout ?? 'give-back') === 'give-back' && !endsByForce;
+  const givesBack = wouldGiveBack && !mustStay;
   if (givesBack && time > deadline && (standsStill || time > clock.windowEnd)) {
     const blamed = time > clock.windowEnd ? undefined : blamedPod(rollout, stuck);
     const givenUp = blamed === undefined ? 'the drain has outlasted its window' : whyStuck(rollout, blamed, refusal);
