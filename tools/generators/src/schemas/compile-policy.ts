@@ -49,6 +49,7 @@ export function policyValidator({ policySchema, keyRows }: PolicyTable): string 
       '(vErrors ??= []).push($2);\n',
     )
     .replace('export const validate', '$&: (value: unknown) => boolean');
+  // ajv writes JavaScript without types, which the strict compiler rejects. So the generated file turns its checks off.
   return `${header}// @ts-nocheck\n${code}\n`;
 }
 
