@@ -38,7 +38,8 @@ export function expectedEnd({ forecast, now, timeZone }: Progress): readonly str
   if (forecast?.endsAt === undefined) return [];
   const end = Math.max(Date.parse(forecast.endsAt), Date.parse(now));
   const except = forecast.left.length === 0 ? '' : `, excluding ${counted(forecast.left.length, 'node')}`;
-  const toTheMinute = timeText(new Date(end), timeZone).replace(/(?<=T\d\d:\d\d):[\d.]+/, ':00');
+  const nextFullMinute = new Date(Math.ceil(end / 60_000) * 60_000);
+  const toTheMinute = timeText(nextFullMinute, timeZone).replace(/(?<=T\d\d:\d\d):[\d.]+/, ':00');
   return [`expected end ${toTheMinute} (in ${durationText(end - Date.parse(now))})${except}`];
 }
 

@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import { planConductor } from '@gardener-inplace/rollout';
 import { expect, it } from '@jest/globals';
-import { progressView } from '../../src/conductor/progress.js';
+import { expectedEnd, progressView } from '../../src/conductor/progress.js';
 import { conductorAdvice } from '../../src/pools/pool-advice.js';
 import { lines } from '../run-command.js';
 import { candidate, gpuNode } from './shoot-cluster.js';
@@ -33,6 +33,18 @@ it('fits 5,000 nodes into a small terminal, failures first', () => {
       'gpu-4999: the node agent reported a failure',
     ),
   );
+});
+
+it.each([
+  ['12:00:10', '12:00:40', '12:01:00Z (in 30s)'],
+  ['12:00:10', '11:00:00', '12:01:00Z (in 0s)'],
+  ['12:00:00', '12:10:00', '12:10:00Z (in 10m)'],
+])('at %s, an end at %s is expected at %s, never in the past', (time, end, expected) => {
+  const now = `2026-11-30T${time}Z`;
+  const plan = planConductor({ pool: 'gpu', lease: undefined, nodes: [], pods: [], budgets: [] }, {}, now);
+  const advice = conductorAdvice({ flags: {} }, 'gpu', plan);
+  const forecast = { endsAt: `2026-11-30T${end}Z`, left: [] };
+  expect(expectedEnd({ pool: 'gpu', plan, advice, forecast, now })).toEqual([`expected end 2026-11-30T${expected}`]);
 });
 
 it('prints a reason that nodes share once', () => {
