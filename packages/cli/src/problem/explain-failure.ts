@@ -18,10 +18,14 @@ const helps: Readonly<Record<string, string>> = {
   Unauthorized: 'log in again, or use another kubeconfig or context',
   Conflict: 'the object changed in the meantime; check it and try again',
   NotFound: 'check the name, the namespace (-n) and the context (--context)',
+  TooManyRequests: 'the API server is overloaded or limits your requests; try again later',
+  ClientCredentials: 'check the credentials in the kubeconfig, or log in again',
   ClientTimeout: 'the server did not answer in time; see --request-timeout',
   ClientNetwork: 'check that the server in the kubeconfig is reachable',
   ClientConfiguration: 'fix the kubeconfig, or pass another with --kubeconfig',
 };
+
+const askAdministrator = 'if the error does not say what to change, ask your administrator why the request is refused';
 
 /** Any failure as a problem; what we did not foresee is told without a stack. */
 export function explainFailure(error: unknown): Problem {
@@ -44,12 +48,16 @@ export function explainFailure(error: unknown): Problem {
 function helpFor({ code, reason, message }: Refusal): string {
   if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message))
     return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${reason === 'ClientTimeout' ? '--request-timeout' : 'the server'}`;
-  return helps[reason] ?? (code === 403 ? forbiddenHelp(message) : 'see the message from the server above');
+  const known = helps[reason];
+  if (known !== undefined) return known;
+  if (code === 0) return 'check the server in the kubeconfig, and any proxy in front of it';
+  if (code >= 500) return "try again later; if the error lasts, check the API server's health and its admission webhooks";
+  return code === 403 ? forbiddenHelp(message) : askAdministrator;
 }
 
 /** The rule that would grant it, read from the server's sentence. */
 function forbiddenHelp(message: string): string {
   const [, verb, resource, group] = /cannot (\S+) resource "([^"]+)" in API group "([^"]*)"/.exec(message) ?? [];
-  if (verb === undefined) return 'ask your administrator for the permission named above';
+  if (verb === undefined) return askAdministrator;
   return `ask for the RBAC rule {apiGroups: ["${group}"], resources: ["${resource}"], verbs: ["${verb}"]}`;
 }
