@@ -59,9 +59,9 @@ export const recovering: CommandGroup = {
       positionals: 'NODE…',
       summary: 'leave nodes out of rollouts for a while, or call off a drain',
       about: [
-        'Rollouts skip a held node and continue with the others, until the hold ends or you run release. A plain hold does not stop a drain that has begun. If a node has failed or is gone, use set-aside.',
+        'Rollouts skip a held node and continue with the others, until the hold ends or you run release. If roll is draining the node, any hold cancels that drain. Other drains continue after a plain hold. If a node has failed or is gone, use set-aside.',
         'With --cancel-drain, a node that is being drained is uncordoned. Evicted pods do not return. The command refuses if the update has been ordered, if the node may be half updated, or if Gardener drains it. All nodes are checked first.',
-        "Gardener's machine-controller-manager ignores holds in automatic pools.",
+        "Gardener's machine-controller-manager ignores holds in automatic pools. The command warns if that may apply, and says what can stop the pool.",
       ],
       flags: [...cluster, 'until', 'reason', 'cancel-drain', 'dry-run', 'exit-code'],
       example: 'kubectl inplace hold gpu-3 --until 3d --reason "training run"',
@@ -126,6 +126,7 @@ export const steering: CommandGroup = {
       summary: 'update all nodes of a manual pool, a few at a time',
       about: [
         "In a manual pool of a Shoot, no node is updated until it is selected. This command drains each node and then selects it. It starts no update while --max-unavailable nodes are unavailable for any reason. It needs access to the Shoot's cluster only.",
+        'That cluster does not show whether a pool is manual, so check the Shoot first. Gardener updates an automatic pool regardless of roll.',
         'After Ctrl-C, drains are canceled and their nodes uncordoned, and running updates finish. Run the command again to continue with the same policy.',
         'An InPlacePool needs no roll, because its controller selects the nodes.',
       ],
@@ -173,6 +174,7 @@ export const steering: CommandGroup = {
       summary: 'stop starting new updates in a pool; running updates finish',
       about: [
         'The pause lasts until you run resume. It sets spec.paused on the InPlacePool, or on the MachineDeployments of the pool. If a program updates the pool with the library function runNodeRollout, the pause is noted on its Lease.',
+        "A pause does not stop roll. The MachineDeployments of a Shoot are in its seed, so the Shoot's kubeconfig is not enough to pause a pool.",
       ],
       flags: [...cluster, 'dry-run', 'exit-code'],
       example: 'kubectl inplace pause workers -n shoot--dev--demo',
