@@ -27,7 +27,7 @@
       fix: Pass it with `--cloudprofile`, or try again.
     NO_MACHINES:
       meaning: The command needs MachineDeployments, and this cluster has none.
-      fix: Use the kubeconfig of the seed.
+      fix: Use the kubeconfig of the seed. Without access to the seed, follow the help of the error.
     NOT_MANUAL:
       meaning: '`select` or `roll` was given an automatic pool, or `roll` was given a pool that does not belong to a Shoot.'
       fix: Follow an automatic pool with `kubectl inplace status`. In a manual InPlacePool, use `kubectl inplace select`.

@@ -9,7 +9,7 @@ import { readPools, readVisiblePools } from './read-pools.js';
 
 /** The pools of the cluster that the flags name. */
 export const poolsFromCluster = (call: Call): Promise<LoadedPools> =>
-  withCluster(call, (cluster) => readPools(cluster, 'all', call.positionals.slice(0, 1), call.stderr));
+  withCluster(call, (cluster) => readPools(call.command, cluster, 'all', call.positionals.slice(0, 1), call.stderr));
 
 export const visiblePoolsFromCluster = (call: Call, needed: NeededPods): Promise<LoadedPools> =>
   withCluster(call, (cluster) => readVisiblePools(cluster, needed, call.stderr));

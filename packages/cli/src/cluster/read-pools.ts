@@ -15,9 +15,11 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { readConductorRecord } from '@gardener-inplace/rollout/conductor';
 import { readRecord } from '@gardener-inplace/rollout/machines';
 import { readNeededPods } from '@gardener-inplace/rollout/reading';
+import { stepsToStopAutomaticPool, stepsToStopRoll } from '../pools/automatic-pools.js';
 import { type ClusterObjects, hasClaims, type LoadedPools, type NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { poolsByKind } from '../pools/kinds/kinds.js';
+import { explainFailure } from '../problem/explain-failure.js';
 import { Problem } from '../problem/problem.js';
 import type { Output } from '../run-options.js';
 import { type Cluster, refuseGarden } from './cluster.js';
@@ -29,32 +31,55 @@ import { ifVisible, isHidden } from './visible.js';
 const silent: Output = { write: () => undefined };
 
 /** For commands that cannot work from nodes alone. `names` are the pools asked for. */
-export const readPools = (cluster: Cluster, needed: NeededPods, names: readonly string[], stderr = silent): Promise<LoadedPools> =>
+export const readPools = (
+  command: string,
+  cluster: Cluster,
+  needed: NeededPods,
+  names: readonly string[],
+  stderr = silent,
+): Promise<LoadedPools> =>
   withLister(cluster, stderr, async (list) => {
     const [{ items: deployments, refusal }, plain] = await listPoolObjects(cluster, list);
     if (refusal === undefined) return load(cluster, list, needed, plain, deployments);
-    if (cluster.control !== cluster.target) throw withoutMachines(refusal);
+    if (cluster.control !== cluster.target) throw withoutMachines(command, refusal, false);
     const nodes = (await ifVisible(list<Node>(cluster.target, resources.nodes))) ?? [];
     const labels = new Set(nodes.flatMap(({ metadata }) => metadata?.labels?.[marks.pool] ?? []));
     const ours = [...plain.items, ...(await leasesBeside(cluster, list, nodes))].map(nameOf);
     const isPlain =
       ours.length > 0 || nodes.some(obeysInPlacePools) || (plain.refusal === undefined && nodes.length > 0 && labels.size === 0);
-    if (!isPlain || names.some((name) => labels.has(name) && !ours.includes(name))) throw withoutMachines(refusal);
+    if (!isPlain || names.some((name) => labels.has(name) && !ours.includes(name)))
+      throw withoutMachines(command, refusal, labels.size > 0);
     if (ours.length === 0 && plain.refusal !== undefined) throw plain.refusal;
     // The nodes are not listed a second time.
     const again: Lister = async (...asked) => (asked[1] === resources.nodes && nodes.length > 0 ? (nodes as never) : list(...asked));
     return load(cluster, again, needed, plain);
   });
 
-/** What to tell a user who sees no machines. */
-const withoutMachines = (refusal: unknown): unknown =>
-  isKubeError(refusal) && refusal.code === 403
-    ? refusal
-    : new Problem('NO_MACHINES', {
-        where: 'API server',
-        detail: 'this command needs MachineDeployments, which this cluster does not have',
-        help: "use the seed's kubeconfig; in a Shoot's cluster, use status, simulate, roll or hold instead",
-      });
+/** What the owner of a Shoot, who has no access to the seed, can do in place of each command. */
+const alternatives: Readonly<Record<string, string>> = {
+  plan: "in a Shoot's cluster, use status or simulate instead",
+  pause: `to stop a manual pool, ${stepsToStopRoll}; to stop an automatic pool, ${stepsToStopAutomaticPool}`,
+  resume: 'to continue a manual pool, start roll again',
+};
+
+/**
+ * What to tell a user who sees no machines.
+ *
+ * @param isShoot whether the cluster that was asked has Gardener's nodes. It answers 403 to most users for a kind that it does not have.
+ */
+function withoutMachines(command: string, refusal: unknown, isShoot: boolean): unknown {
+  const isForbidden = isKubeError(refusal) && refusal.code === 403;
+  if (isForbidden && !isShoot) return refusal;
+  const where = 'API server';
+  const consequence = command === 'pause' && isShoot ? '; nothing was paused, and Gardener keeps updating an automatic pool' : '';
+  const help = ["use the seed's kubeconfig", alternatives[command] ?? []].flat().join('; ');
+  if (!isForbidden) {
+    const detail = `this command needs MachineDeployments, which this cluster does not have${consequence}`;
+    return new Problem('NO_MACHINES', { where, detail, help });
+  }
+  const { code, facts } = explainFailure(refusal);
+  return new Problem(code, { where, detail: facts.detail + consequence, help: `${help}; if this cluster has the machines, ${facts.help}` });
+}
 
 /** The InPlacePools, and Gardener's pools: with their machines if the user can see any, otherwise from the nodes alone. */
 export const readVisiblePools = (cluster: Cluster, needed: NeededPods, stderr = silent): Promise<LoadedPools> =>

@@ -1,4 +1,4 @@
-import { type InPlacePool, type Node, resources, timeOf } from '@gardener-inplace/api';
+import { type InPlacePool, marks, type Node, resources, timeOf } from '@gardener-inplace/api';
 import { nameOf, readDuration, selectsNode } from '@gardener-inplace/api/helpers';
 import { isKubeError, listAll } from '@gardener-inplace/kube-runtime';
 import { decodeNode } from '@gardener-inplace/node-state';
@@ -6,12 +6,16 @@ import { type Hold, holdPatch } from '@gardener-inplace/rollout';
 import { planOrphanedNodes } from '@gardener-inplace/rollout/nodes';
 import { type Cluster, withCluster } from '../cluster/cluster.js';
 import { getNode } from '../cluster/get-node.js';
+import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
+import { type SteeredPool, warnIfIgnored } from '../pools/automatic-pools.js';
+import { type LoadedPools, membersOf } from '../pools/find-pool.js';
+import { obeysInPlacePools } from '../pools/in-place-facts.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
-import { readCancelable, writeCancellation } from '../steering/cancel-drain.js';
+import { readNodesAndPools, requireCancelable, writeCancellation } from '../steering/cancel-drain.js';
 import { type DrainState, drainStateOf } from '../steering/drain-state.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
@@ -40,9 +44,32 @@ export async function execute(call: Call): Promise<number> {
       const warning = hold === undefined ? warningOfRelease(after) : warningOfHold(call, after, hold);
       if (warning !== undefined) writeLine(call.stderr, `warning: node/${name} ${warning}`);
     }
+    if (hold !== undefined && !nodes.every(obeysInPlacePools)) warnIfHoldIsIgnored(call, nodes, await readPoolsIfPossible(cluster));
     const isChanged = nodes.some((node) => differs(node, hold));
     return exitCodeFor(call, isChanged);
   });
+}
+
+/** A plain hold needs no more than the right to patch its nodes, so it must not fail because the pools cannot be read. */
+async function readPoolsIfPossible(cluster: Cluster): Promise<LoadedPools | undefined> {
+  try {
+    return await readVisiblePools(cluster, 'none');
+  } catch (error) {
+    if (isKubeError(error)) return undefined;
+    throw error;
+  }
+}
+
+function warnIfHoldIsIgnored(call: Call, nodes: readonly Node[], loaded: LoadedPools | undefined): void {
+  const members = loaded === undefined ? [] : membersOf(loaded);
+  const poolByNode = new Map(members.map(({ name, pool }) => [name, pool]));
+  const pools = nodes.flatMap((node) => poolByNode.get(nameOf(node)) ?? poolByLabel(node) ?? []);
+  warnIfIgnored(call, pools, 'the hold');
+}
+
+function poolByLabel({ metadata }: Node): SteeredPool | undefined {
+  const name = metadata?.labels?.[marks.pool];
+  return name === undefined ? undefined : { name, namespace: '', gardenerSelects: 'if-automatic' };
 }
 
 const differs = ({ metadata }: Node, hold: Hold | undefined): boolean =>
@@ -67,7 +94,10 @@ function warningOfHold(call: Call, node: Node, hold: Hold): string | undefined {
 
 async function cancelDrains(call: Call, cluster: Cluster, names: readonly string[], hold: Hold): Promise<number> {
   const dryRun = dryRunOf(call);
-  const found = await readCancelable(call, cluster, names);
+  const read = await readNodesAndPools(cluster, names);
+  // A user whose request is refused also needs to know what can stop the pool.
+  warnIfHoldIsIgnored(call, read.nodes, read.loaded);
+  const found = requireCancelable(call, read);
   for (const each of found) {
     const name = nameOf(each.node);
     const isSent = differs(each.node, hold) && dryRun !== 'client';
@@ -82,8 +112,8 @@ async function cancelDrains(call: Call, cluster: Cluster, names: readonly string
 function noteOn(state: DrainState, isDryRun: boolean): string {
   if (state === 'none') return 'is not being drained';
   if (isDryRun) return 'is being drained, and the hold would cancel that';
-  const program = state === 'conducted' ? 'roll' : 'its controller';
-  return `is uncordoned once ${program} has seen the hold; the next node is then drained, unless you pause the pool`;
+  if (state === 'conducted') return 'is uncordoned once roll has seen the hold; the next node is then drained, unless you stop roll';
+  return 'is uncordoned once its controller has seen the hold; the next node is then drained, unless you pause the pool';
 }
 
 /** Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that its update is finished. */

@@ -2,7 +2,8 @@ import { withCluster } from '../cluster/cluster.js';
 import { readPools } from '../cluster/read-pools.js';
 import type { Call, Name } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
-import { onlyPool } from '../pools/find-pool.js';
+import { warnOfLimitsOfPause } from '../pools/automatic-pools.js';
+import { isBeingRolled, onlyPool } from '../pools/find-pool.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { dryRunOf } from '../steering/dry-run.js';
@@ -21,12 +22,15 @@ export async function execute(call: Call): Promise<number> {
       help: `see kubectl inplace ${call.command} --help`,
     });
   return withCluster(call, async (cluster) => {
-    const loaded = await readPools(cluster, 'none', call.positionals);
+    const loaded = await readPools(call.command, cluster, 'none', call.positionals);
     const pools = loaded.pools.filter((pool) => 'pause' in pool);
-    const chosen = [...new Set(names.flatMap((name) => poolsNamed(call, pools, name)))].map((pool) => pool.pause!());
+    const named = [...new Set(names.flatMap((name) => poolsNamed(call, pools, name)))];
+    const chosen = named.map((pool) => pool.pause!());
     if (dryRun !== 'client') await requirePauseRights(cluster, chosen);
     let isChanged = false;
     for (const pause of chosen) isChanged = (await setPaused(call, cluster, pause, call.command === 'pause')) || isChanged;
+    if (call.command === 'pause')
+      warnOfLimitsOfPause(call, named, (pool) => pool.mayBeConducted && isBeingRolled(loaded.objects, pool.name));
     return exitCodeFor(call, isChanged);
   });
 }

@@ -25,6 +25,7 @@ import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { writeBlocks } from '../output/text.js';
+import { noteThatRollMayNotLead } from '../pools/automatic-pools.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
@@ -135,9 +136,10 @@ const withTimeout = ({ target, options: { timeoutMilliseconds } }: Cluster): Kub
 
 async function requireRollable(call: Call, cluster: Cluster, pool: string, plan: ConductorPlan, objectsOf: ObjectsOf): Promise<void> {
   const names = plan.nodes.map(({ name }) => name);
-  await requireManual(call, cluster, pool, names);
+  const isStrategyKnown = await requireManual(call, cluster, pool, names);
   if (names.length === 0) await refuseGarden(cluster);
   if (names.length === 0) await refuseOtherKinds(call, cluster, pool);
+  if (!isStrategyKnown && (names.length > 0 || call.flags.follow)) noteThatRollMayNotLead(call, pool);
   if (call.flags.follow) return;
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.

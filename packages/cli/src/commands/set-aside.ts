@@ -9,8 +9,10 @@ import { readLease } from '../conductor/start.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
+import { warnIfIgnored } from '../pools/automatic-pools.js';
 import { inPlacePoolsOf, knownPools, type LoadedPools, onlyPool } from '../pools/find-pool.js';
 import { emptyPool, poolOfNodes } from '../pools/kinds/nodes-alone.js';
+import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -33,9 +35,12 @@ export async function execute(call: Call): Promise<number> {
   const where = subjectOf(name);
   return withCluster(call, async (cluster) => {
     let isChanged = false;
+    let first: Step | undefined;
     // A manual pool with machines may need two writes: one for its conductor, and one for its controller.
     for (let attempt = 1; ; attempt += 1) {
-      const write = await decide(call, cluster, name, decision, isChanged);
+      const step = await decide(call, cluster, name, decision, isChanged);
+      first ??= step;
+      const write = step?.write;
       if (write === undefined) break;
       if (attempt > maxAttempts) throw new Problem('Conflict', { where, detail: 'its pool keeps changing', help: 'try again' });
       try {
@@ -48,8 +53,24 @@ export async function execute(call: Call): Promise<number> {
     }
     const result = decision === undefined ? 'counts again' : `set aside as ${decision.as}`;
     writeLine(call.stdout, `${where} ${isChanged ? result + dryRunSuffix(dryRun) : 'unchanged'}`);
+    if (decision !== undefined && first !== undefined) warnOfWhoSeesIt(call, name, first);
     return exitCodeFor(call, isChanged);
   });
+}
+
+/** The next write for a decision, and the pool that it is for. */
+interface Step {
+  readonly pool: Pool;
+  /** Whether `roll` has a Lease for the pool. */
+  readonly hasLease: boolean;
+  /** Undefined if the pool already has the decision. */
+  readonly write: Write | undefined;
+}
+
+function warnOfWhoSeesIt(call: Call, name: string, { pool, hasLease }: Step): void {
+  if (!hasLease && pool.isAuto === undefined) writeLine(call.stderr, forRollOnly);
+  // A user who accepts a workload wants the rollout to go on.
+  if (!isWorkload(name)) warnIfIgnored(call, [pool], 'this decision');
 }
 
 function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside | undefined {
@@ -73,7 +94,7 @@ const helps: Readonly<Record<string, string>> = {
 };
 
 const forRollOnly =
-  'warning: no machines are visible, so only kubectl inplace roll will see this; for an automatic pool, pass the namespace of its machines with -n';
+  'warning: no machines are visible, so only kubectl inplace roll will see this; for a pool of gardener-inplace-controller, pass the namespace of its machines with -n';
 
 async function decide(
   call: Call,
@@ -81,7 +102,7 @@ async function decide(
   name: string,
   decision: SetAside | undefined,
   isChanged: boolean,
-): Promise<Write | undefined> {
+): Promise<Step | undefined> {
   const loaded = await readVisiblePools(cluster, 'none');
   const visible = loaded.pools;
   const { name: wanted, kind = 'pool' } = call.pool ?? {};
@@ -121,9 +142,8 @@ async function decide(
   const { pool, lease, result } = found;
   // A Lease that the user may not read must not pass for one that does not exist.
   if (lease === undefined && pool.mayBeConducted) await readLease(cluster, pool.name);
-  if (lease === undefined && decision !== undefined && pool.isAuto === undefined) writeLine(call.stderr, forRollOnly);
   if (!result.ok) throw new Problem(result.error.code, { where, detail: result.error.detail, help: helps[result.error.code] ?? '' });
-  return result.value;
+  return { pool, hasLease: lease !== undefined, write: result.value };
 }
 
 /** People call a workload by its name alone, or put its kind before it as kubectl does. */

@@ -131,7 +131,8 @@ export const rolledByOthers = (call: Pick<Call, 'flags'>, name: string, kind: 'i
   });
 
 /**
- * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none, and is not stopped.
+ * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none, and is not stopped. Resolves to
+ * whether the pool's strategy was visible.
  *
  * @throws Problem `NOT_MANUAL`
  */
@@ -140,20 +141,24 @@ export async function requireManual(
   cluster: Cluster,
   pool: string,
   nodeNames: readonly string[],
-): Promise<void> {
+): Promise<boolean> {
   const found = await listVisible<MachineDeployment>(cluster, resources.machineDeployments, cluster.namespace);
-  const automatic = found.filter((deployment) => poolNameOf(deployment) === pool && isAutomatic(deployment));
-  for (const at of new Set(automatic.map(({ metadata }) => metadata?.namespace))) {
+  const deployments = found.filter((deployment) => poolNameOf(deployment) === pool);
+  let isVisible = false;
+  for (const at of new Set(deployments.map(({ metadata }) => metadata?.namespace))) {
     // A seed holds the machines of many Shoots, whose pools may have the same name.
     const machines = await listVisible<Machine>(cluster, resources.machines, at);
     const named = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? []);
     if (named.length > 0 && nodeNames.length > 0 && !named.some((name) => nodeNames.includes(name))) continue;
+    isVisible = true;
+    if (!deployments.some((deployment) => deployment.metadata?.namespace === at && isAutomatic(deployment))) continue;
     throw new Problem('NOT_MANUAL', {
       where: `pool ${pool}`,
       detail: 'the pool selects its nodes automatically',
       help: `follow the rollout with ${commandsFor(call, at).watch(pool)}`,
     });
   }
+  return isVisible;
 }
 
 /** A server that answers access reviews loads its roles within seconds. A refusal that lasts longer has another cause. */

@@ -54,6 +54,7 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
       inCluster('hold', node, '--cancel-drain', ...flag('--until', until), ...(reason ? [`--reason=${reason}`] : [])),
     release: (nodes: Words) => inCluster('release', ...some(nodes)),
     releaseFailed: (node: string) => inCluster('release', node, '--failed'),
+    pause: (pools: Words) => inCluster('pause', ...pools),
     resume: (pool: string) => inCluster('resume', pool),
     roll: (pool: string) => inCluster('roll', pool),
     select: (node: string, pool?: string) => inCluster('select', node, ...flag('--pool', pool)),

@@ -27,6 +27,11 @@ export interface Pool {
   readonly isAuto: boolean | undefined;
   /** Whether `roll` may keep a Lease for it. */
   readonly mayBeConducted: boolean;
+  /**
+   * Whether Gardener's machine-controller-manager selects the nodes by itself, and so ignores holds and nodes that are set aside. The
+   * values with `if` name what the objects do not show. Undefined if it does not.
+   */
+  readonly gardenerSelects?: 'yes' | 'if-automatic' | 'if-in-charge' | undefined;
   /** The user's policy, or else the pool's own. Empty if neither is known. */
   policy(given: PoolPolicy): PoolPolicy;
   members(): readonly PoolMember[];

@@ -7,7 +7,7 @@ import { getNode } from '../cluster/get-node.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { membersOf } from '../pools/find-pool.js';
+import { type LoadedPools, membersOf } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { type DrainState, drainStateOf } from './drain-state.js';
 import { attempts } from './node-write.js';
@@ -29,11 +29,20 @@ const refusals: Readonly<Partial<Record<DrainState, readonly [code: string, deta
   gardener: ['NOT_SUPPORTED', "Gardener's own components drain this node, and they do not stop for a hold", 'for what the node waits for'],
 };
 
-/** @throws Problem for the first node whose drain cannot be canceled. */
-export async function readCancelable(call: Call, cluster: Cluster, names: readonly string[]): Promise<readonly Cancelable[]> {
+interface NodesAndPools {
+  readonly nodes: readonly Node[];
+  readonly loaded: LoadedPools;
+}
+
+export async function readNodesAndPools(cluster: Cluster, names: readonly string[]): Promise<NodesAndPools> {
   const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
   // The pools are read later, so a node that has moved on since makes the write conflict.
-  const members = membersOf(await readVisiblePools(cluster, 'none'));
+  return { nodes, loaded: await readVisiblePools(cluster, 'none') };
+}
+
+/** @throws Problem for the first node whose drain cannot be canceled. */
+export function requireCancelable(call: Call, { nodes, loaded }: NodesAndPools): readonly Cancelable[] {
+  const members = membersOf(loaded);
   return nodes.map((node) => {
     const name = nameOf(node);
     const member = members.find((each) => each.name === name);
@@ -66,7 +75,7 @@ export async function writeCancellation(
       return state;
     } catch (error) {
       if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
-      ({ node, state } = (await readCancelable(call, cluster, [name]))[0]!);
+      ({ node, state } = requireCancelable(call, await readNodesAndPools(cluster, [name]))[0]!);
     }
   }
 }

@@ -103,6 +103,7 @@ const cases: Readonly<Record<Exclude<keyof Commands, (typeof ofWayBack)[number]>
     [inPlace({}, 1), 'lint', 'retry os-1'],
     [leased((node) => given.failing(given.claimed(node, 'v2'))), 'status', 'retry m1'],
   ],
+  pause: [[after(auto, managerLeads), `hold gpu-1 ${n}`, `pause gpu ${n}`]],
   resume: [
     [after(auto, 'pause gpu'), `status ${n}`, `resume gpu ${n}`, 'resume'],
     [inPlace({ paused: true }), 'explain os', 'resume os'],

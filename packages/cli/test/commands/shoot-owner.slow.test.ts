@@ -63,6 +63,7 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
         '  held until it is released (exam); to end the hold, run kubectl inplace release gpu-4',
       ),
       stderr: lines(
+        'note: Gardener updates held nodes too if their pool is automatic, which the nodes do not show',
         ...(code === 403
           ? ['note: you may not read the Lease of roll, so soaks and nodes that are degraded, lost or set aside are not shown']
           : []),

@@ -9,7 +9,7 @@ import { marks, resources } from '@gardener-inplace/api';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { runCommand } from '../run-command.js';
-import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import { candidate, interruptAt, type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
 
 const program = fileURLToPath(new URL('../../dist/bin.js', import.meta.url));
 
@@ -75,7 +75,7 @@ it('makes up the hook of a run that was killed, and reveals no address, query or
   expect([received.length, shoot.selections]).toEqual([1, []]);
 
   const next = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], { now: () => new Date() });
-  expect([next.code, next.stderr, next.stdout.match(/hook .* called.*/g)?.slice(0, 2)]).toEqual([
+  expect([next.code, withoutStrategyNote(next.stderr), next.stdout.match(/hook .* called.*/g)?.slice(0, 2)]).toEqual([
     0,
     '',
     ['hook chat before node/a called: answered 200', 'hook chat after node/a called: answered 200'],
@@ -108,7 +108,7 @@ it('waits for a check that only the record names, until a policy replaces it', a
   const script = 'for (const line of "1234567") console.error("\\x1b" + line); process.exit(2)';
   const file = await policyFile({ checks: [{ name: 'ceph', command: [process.execPath, '-e', script] }] });
   const first = await shoot.run(['roll', 'gpu', '--yes', '--policy', file], interruptAt('waiting: check ceph fails before a'));
-  expect(first.stderr).toMatch(/^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/);
+  expect(withoutStrategyNote(first.stderr)).toMatch(/^check ceph: \\x1b3\n(.*\n){3}check ceph: \\x1b7\nInterrupted/);
   expect((await shoot.run('explain a')).stdout).toContain('exited with 2');
 
   const second = await shoot.run('roll gpu --yes', interruptAt('to roll with --policy'));
@@ -117,7 +117,7 @@ it('waits for a check that only the record names, until a policy replaces it', a
 
   const third = await shoot.run(['roll', 'gpu', '--yes', '--policy', await policyFile({})]);
   expect(third).toMatchObject({ code: 0, stdout: expect.not.stringContaining('ceph') });
-  expect(third.stderr).toMatch(/^warning: --policy drops checks or hooks of the running rollout \(check ceph\);.*\n$/);
+  expect(withoutStrategyNote(third.stderr)).toMatch(/^warning: --policy drops checks or hooks of the running rollout \(check ceph\);.*\n$/);
 });
 
 it.each([
@@ -131,7 +131,7 @@ it.each([
   const file = await policyFile({ checks: [{ name: 'ceph', url }], hooks: [{ name: 'chat', url }] });
   const { code, stdout, stderr } = await shoot.run([...line.split(' '), '--policy', file]);
   expect([code, received, shoot.selections, (stdout + stderr).includes(url)]).toEqual([0, [], [], false]);
-  if (line.startsWith('roll')) expect(stderr + stdout).toMatch(/leaves out check ceph.*hook chat\n.*node\/a selected/);
+  if (line.startsWith('roll')) expect(withoutStrategyNote(stderr) + stdout).toMatch(/leaves out check ceph.*hook chat\n.*node\/a selected/);
 });
 
 it('prints the hooks of a node, and nothing about checks that pass', async () => {

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { resources } from '@gardener-inplace/api';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import { candidate, interruptAt, type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
 
 const lease =
   '{"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"namespace":"kube-system","name":"inplace-conductor-gpu"}}';
@@ -61,6 +61,7 @@ it('a rollout that waits for the Lease gives the same advice, and starts once th
   shoot.put('a', candidate);
   let firstLine: string | undefined;
   const write = (line: string): void => {
+    if (withoutStrategyNote(line) === '') return;
     if (firstLine === undefined) shoot.cluster.store.put(resources.leases, JSON.parse(lease));
     firstLine ??= line;
   };

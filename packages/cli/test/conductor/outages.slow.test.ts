@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { withEvents } from '../../src/conductor/deployment.js';
 import { throwWithAdvice } from '../../src/conductor/start.js';
 import { explainFailure } from '../../src/problem/explain-failure.js';
-import { candidate, interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import { candidate, interruptAt, type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
 
 describe('roll', () => {
   let shoot: ShootCluster;
@@ -20,7 +20,8 @@ describe('roll', () => {
     const clear = shoot.cluster.faults.add({ match: { verb: 'list' }, effect });
     let stderr = '';
     const write = (text: string): void => void [(stderr += text), clear()];
-    expect([(await shoot.run('roll gpu --yes', { stderr: { write } })).code, stderr]).toEqual([0, 'warning: starting; retrying\n']);
+    const { code: exitCode } = await shoot.run('roll gpu --yes', { stderr: { write } });
+    expect([exitCode, withoutStrategyNote(stderr)]).toEqual([0, 'warning: starting; retrying\n']);
   });
 
   it('with --follow waits for a server that refuses its first request', async () => {
@@ -46,7 +47,8 @@ describe('roll', () => {
 
   it('does not take one 403 for the lack of the right to list volumes', async () => {
     shoot.cluster.faults.add({ match: { resource: 'persistentvolumes' }, effect: { type: 'error', code: 403 }, times: 1 });
-    expect(await shoot.run('roll gpu --yes')).toMatchObject({ code: 0, stderr: '' });
+    const { code, stderr } = await shoot.run('roll gpu --yes');
+    expect([code, withoutStrategyNote(stderr)]).toEqual([0, '']);
   });
 
   it('goes on with a renewed kubeconfig', async () => {
@@ -68,7 +70,7 @@ describe('roll', () => {
     let stderr = '';
     const write = (text: string): void => {
       stderr += text;
-      writeFileSync(shoot.kubeconfig, config.replace(/(token"?: *"?)test-cluster/, '$1renewed'));
+      if (text.includes('retrying')) writeFileSync(shoot.kubeconfig, config.replace(/(token"?: *"?)test-cluster/, '$1renewed'));
     };
     const { code } = await shoot.run('roll gpu --yes', { stderr: { write } });
     guard.close().closeAllConnections();

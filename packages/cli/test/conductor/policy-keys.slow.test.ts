@@ -2,7 +2,7 @@ import { policySchema } from '@gardener-inplace/rollout/policy';
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { flags, policyFlags } from '../../src/command-line/flags.js';
 import { runCommand } from '../run-command.js';
-import { type ShootCluster, startShootCluster } from './shoot-cluster.js';
+import { type ShootCluster, startShootCluster, withoutStrategyNote } from './shoot-cluster.js';
 
 describe('a key that has no effect for the conductor', () => {
   const options = { stdin: 'owner: me\ntaintAfterUpdate: false\n' };
@@ -13,7 +13,8 @@ describe('a key that has no effect for the conductor', () => {
   afterEach(() => shoot.stop());
 
   it('is a warning of roll, which goes on', async () => {
-    expect(await shoot.run('roll gpu --yes --policy -', options)).toMatchObject({ code: 0, stderr: `warning: ${warning}` });
+    const { code, stderr } = await shoot.run('roll gpu --yes --policy -', options);
+    expect([code, withoutStrategyNote(stderr)]).toEqual([0, `warning: ${warning}`]);
   });
 
   it('is a warning of status', async () => {
@@ -54,7 +55,7 @@ it.each([
   const shoot = await startShootCluster(['a']);
   const outcome = await shoot.run(`${line} --policy -`, { stdin });
   await shoot.stop();
-  expect(outcome).toMatchObject({ code, stderr: expect.stringMatching(stderr) });
+  expect([outcome.code, withoutStrategyNote(outcome.stderr)]).toEqual([code, expect.stringMatching(stderr)]);
 });
 
 it.each(['controller', 'conductor --pools gpu'])('manifests %s warns of a policy that deletes pods', async (words) => {

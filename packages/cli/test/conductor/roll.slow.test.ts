@@ -13,7 +13,7 @@ it('updates one node after the other, with the expected end and the pods at risk
   shoot.cluster.store.put(resources.pods, { metadata: { namespace: 'lab', name: 'notebook' }, spec: { nodeName: 'b' } });
   expect(await shoot.run('roll gpu --yes')).toEqual({
     code: 0,
-    stderr: expect.stringMatching(/^warning: pod lab\/notebook on b .*\n$/),
+    stderr: expect.stringMatching(/^note: if pool gpu is automatic.*\nwarning: pod lab\/notebook on b .*\n$/),
     stdout: lines(
       '2026-11-30T12:00:00Z node/a cordoned',
       '2026-11-30T12:00:00Z pool gpu: 0 of 2 nodes up to date, 1 unavailable (maxUnavailable 1); expected end 2026-11-30T12:20:00Z (in 20m)',

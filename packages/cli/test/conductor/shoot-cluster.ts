@@ -54,3 +54,6 @@ export function interruptAt(text: string): Given {
   const interrupt = new AbortController();
   return { signal: interrupt.signal, stdout: { write: (line) => line.includes(text) && interrupt.abort() } };
 }
+
+/** Every run of `roll` in this cluster notes that the pool may be automatic. */
+export const withoutStrategyNote = (stderr: string): string => stderr.replace(/^note: if pool gpu is automatic.*\n/m, '');

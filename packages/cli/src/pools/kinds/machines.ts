@@ -34,6 +34,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const holder = recordHolder(snapshot.deployments);
   const pool: Pool = {
     ...{ name, kind: 'machinedeployment', namespace, isAuto: view.isAuto, mayBeConducted: !view.isAuto },
+    gardenerSelects: view.isAuto ? selectsInAutomaticPool(snapshot) : undefined,
     policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
     members: () =>
       view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
@@ -67,6 +68,11 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
     setAside: (...request) => setAsideWrite(source, ...request),
   };
   return pool;
+}
+
+function selectsInAutomaticPool({ leader }: NamedPool['snapshot']): Pool['gardenerSelects'] {
+  if (leader === undefined) return 'if-in-charge';
+  return leader === 'machine-controller-manager' ? 'yes' : undefined;
 }
 
 /** A provider's machine controller drains the nodes that are labelled as selected, whichever controller leads. */
