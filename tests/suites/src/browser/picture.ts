@@ -10,7 +10,7 @@ if ('missing' in found) {
   console.error(`Cannot take the picture: ${found.missing}`);
   process.exit(1);
 }
-const sample = { count: 12, prefix: 'gpu' };
+const sample = { count: 12, prefix: 'gpu', hasPods: true };
 const html = await samplePage(
   [...'simulate gpu --max-unavailable 3 --canary 1 --soak 1h --order zone-by-zone'.split(' '), ...samplePolicy],
   sample,

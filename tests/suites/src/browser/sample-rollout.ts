@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { marks, type Node } from '@gardener-inplace/api';
+import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { run } from '@gardener-inplace/cli';
 
 /**
@@ -32,6 +32,19 @@ const sampleNodes = (count: number, prefix: string, failure: string | undefined)
     } as Node;
   });
 
+/** A replica of one application on each node. Without pods, a forecast has no trial after the canary. */
+const samplePod = ({ metadata }: Node): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: {
+    namespace: 'apps',
+    name: `shop-${metadata?.name}`,
+    ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'shop', uid: 'shop', controller: true }],
+  },
+  spec: { nodeName: metadata?.name ?? '', containers: [{ name: 'shop', image: 'registry.example/shop' }] },
+  status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+});
+
 const shootInfo = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
@@ -45,13 +58,16 @@ export interface Sample {
   readonly count: number;
   readonly prefix: string;
   readonly failure?: string;
+  readonly hasPods?: boolean;
 }
 
 /** What `kubectl inplace ARGS -o html` prints for the sample pool. */
-export async function samplePage(args: readonly string[], { count, prefix, failure }: Sample): Promise<string> {
+export async function samplePage(args: readonly string[], { count, prefix, failure, hasPods }: Sample): Promise<string> {
+  const nodes = sampleNodes(count, prefix, failure);
+  const pods = hasPods === true ? nodes.map(samplePod) : [];
   let [page, errors] = ['', ''];
   const code = await run([...args, '-f', '-', '-o', 'html'], {
-    stdin: Readable.from([JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...sampleNodes(count, prefix, failure)] })]),
+    stdin: Readable.from([JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...nodes, ...pods] })]),
     stdout: { write: (text) => (page += text) },
     stderr: { write: (text) => (errors += text) },
     env: {},
