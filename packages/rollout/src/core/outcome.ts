@@ -95,6 +95,14 @@ export interface WayBack {
 
 export type WayBackSteps = Pick<WayBack, 'cordon' | 'pods' | 'notes'>;
 
+/** What may still end a stop without a user. */
+export interface Recovery {
+  /** Every workload for which a user is called runs on an updated node, or is starting on one. */
+  readonly areWorkloadsRecovering: boolean;
+  /** The waiting nodes that will take a fix or try a workload, unless a blocker of their own keeps them back. */
+  readonly dueNodes: readonly string[];
+}
+
 export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
@@ -118,6 +126,8 @@ export interface Starts {
   readonly drains: DrainOrders;
   /** A verdict on the version that has stood for long enough to call a person. */
   readonly alarm?: Blocker | undefined;
+  /** Only with an `alarm`, during a rollout. */
+  readonly recovery?: Recovery | undefined;
   readonly wayBack?: WayBackSteps | undefined;
   /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill or a verdict stands. */
   readonly memory?: PoolMemory | undefined;

@@ -3,6 +3,7 @@ import { controlPlanes } from './control-plane.js';
 import { type Kind, kinds } from './kinds.js';
 import { addNewGates, newGates } from './new-gates.js';
 import { starts } from './starts.js';
+import { stops } from './stops.js';
 import { differences, expectedOf, isAffected, tell } from './story.js';
 import { stuck } from './stuck.js';
 import { trouble } from './trouble.js';
@@ -28,6 +29,7 @@ it('the manual lists exactly the differences that the stories show', () => {
   const shown = stories.flatMap(({ notFor = [], steps }) =>
     steps.flatMap(([, usual, others = {}]) => Object.keys(others).filter((name) => others[name] !== usual)).concat(notFor),
   );
-  expect(new Set(shown)).toEqual(new Set(Object.keys(differences)));
+  const shownByStops = stops.flatMap(({ steps }) => steps.flatMap(([, , , others = {}]) => Object.keys(others)));
+  expect(new Set([...shown, ...shownByStops])).toEqual(new Set(Object.keys(differences)));
   expect(everyKind).toEqual(expect.arrayContaining(Object.values(differences).flatMap((each) => each.kinds)));
 });

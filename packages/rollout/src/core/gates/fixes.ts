@@ -6,6 +6,7 @@ import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
 import { lapsesAt, week } from '../observe/lapse.js';
 import { mayHaveAccusedKernel } from '../observe/later-versions.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
 import { isLeftOut } from '../record/set-aside.js';
 
 /**
@@ -25,18 +26,30 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
 }
 
 /**
- * A pool that names no version learns of a later one only from a host that has the accused one. If none is left, another host may become
- * that one a week after the failure. Returns that time in milliseconds, or infinity.
+ * An InPlacePool that names no version learns of a later one only from a host that has the failed one. If none is left, another host may
+ * become that one a week after the failure. Returns that time in milliseconds, or infinity.
+ *
+ * No other pool gets such a host. Its version changes only when a user changes it, and a Shoot cannot go back to its old image.
  */
 export function otherHostAt({ context, progress, verdicts }: Observation): number {
-  const { isStanding, statedVersion, isTargetKnown, nodes, setAside } = context;
-  const namesVersion = isStanding === true ? statedVersion !== undefined : isTargetKnown !== false;
-  if (namesVersion || verdicts.length === 0) return Infinity;
+  const { isStanding, statedVersion, nodes, setAside } = context;
+  const hostsChooseVersion = isStanding === true && statedVersion === undefined;
+  if (!hostsChooseVersion || verdicts.length === 0) return Infinity;
   const isExposed = exposedIn(progress);
   if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
-  // That host may go too, and the next one waits for a week again. Which of the two times is known depends on the kind of pool.
+  // That host may go too, and the next one waits for a week again. The pool may know only one of the two times.
   const lastUpdate = Math.max(timeOf(progress.lastEndedAt) ?? 0, ...verdicts.map(({ accused }) => accused?.until ?? 0));
   return Math.max(lastUpdate, ...verdicts.map(({ seenAt }) => Date.parse(seenAt))) + week;
+}
+
+/**
+ * A conductor learns of a new version only when a node that it has updated becomes a candidate again, or an unhealthy one does. Without
+ * such a node, a user has to tell it.
+ */
+export function cannotNoticeFix({ context, ill }: Observation, { hasNewTarget }: FailedWorkload): boolean {
+  const { isTargetKnown, members = [] } = context;
+  if (isTargetKnown !== false || hasNewTarget === true || ill !== undefined) return false;
+  return !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
 }
 
 /** Whether all that stops a standing pool would lapse if it had a later version. */

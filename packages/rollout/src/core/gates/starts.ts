@@ -20,6 +20,7 @@ import { decideCalls } from './calls.js';
 import { closingTimes } from './closing.js';
 import { nextNodes } from './next-nodes.js';
 import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
+import { findRecovery } from './recovery.js';
 import { blockerFor } from './table.js';
 import { alarmOf, lapsedVerdicts, verdictTimes } from './version-verdict.js';
 import { wayBackSteps } from './way-back.js';
@@ -112,6 +113,7 @@ export function decideStarts(given: StartContext): Starts {
     keptSlots,
     calls: [...calls, ...notifications],
     alarm,
+    recovery: alarm && findRecovery(seen),
     wayBack: wayBackSteps(seen),
     soaking,
     isTrialDue,

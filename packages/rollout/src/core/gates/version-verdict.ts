@@ -15,7 +15,7 @@ import { isPodOf, titleOf } from '../observe/workload-names.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { Call } from '../record/calls.js';
-import { otherHostAt, takesFix } from './fixes.js';
+import { cannotNoticeFix, otherHostAt, takesFix } from './fixes.js';
 import { seeExplain, wayBackAdvice } from './way-back.js';
 
 const alarmMilliseconds = 10 * minute;
@@ -42,13 +42,22 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   const since = wellSince === undefined ? 'has not run on an updated node since' : 'has only just begun to run on an updated node';
   const cause = failing[0]?.cause ?? `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
-  const intro = [...nextSteps(seen, workload, pods), ...comingLapse(workload), ...comingHost(seen), 'to accept the version anyway,'].join(
-    '; ',
-  );
+  const intro = remediesFor(seen, workload, pods).join('; ');
   const isCanary = seen.progress.canaries.includes(node ?? '');
   const place = node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({ type: 'accept', ...(node !== undefined && { node }), workload: name, intro });
   return asOfPolicy(blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut));
+}
+
+/** Each can be read by itself, because the plugin shows them as a list. The last one leads up to accepting the failure. */
+function remediesFor(seen: Observation, workload: FailedWorkload, failing: readonly Pod[]): readonly string[] {
+  if (cannotNoticeFix(seen, workload))
+    return [
+      'roll learns of a fixed version only from a node that it has updated, and none is left',
+      `first repair the application if ${workload.name} is at fault, or else give the Shoot a fixed version and wait until it is reconciled`,
+      'only then, to go on with the version that the Shoot has,',
+    ];
+  return [...nextSteps(seen, workload, failing), ...comingLapse(workload), ...comingHost(seen), 'to accept the version anyway,'];
 }
 
 const comingLapse = (workload: FailedWorkload): readonly string[] =>
@@ -77,8 +86,7 @@ function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonl
   const held = context.nodes.filter(
     (each) => each.state === 'waiting' && each.marks.cordoned && takesFix(seen, each) && !startsCordoned(each),
   );
-  const aboutCordons = `about the cordons, ${seeExplain}`;
-  if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)}`, aboutCordons];
+  if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
   if (wellSince !== undefined) return [`${wait} for a minute, so no action is needed if it keeps running`];
@@ -97,7 +105,7 @@ function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonl
   const recovered = namesOf(doubted, 'those on which it has recovered before');
   const except = doubted.length === 0 ? '' : ` other than ${recovered}, which may no longer have the version`;
   const tryAgain = `to try it again, ${uncordon}have a new pod of it start on an updated node${except}`;
-  return cordoned.length === 0 ? [repair, tryAgain] : [repair, tryAgain, aboutCordons];
+  return [repair, cordoned.length === 0 ? tryAgain : `${tryAgain} (${seeExplain})`];
 }
 
 /** A workload that has failed for less than five minutes, and now seems to run. */
@@ -143,11 +151,14 @@ export function verdictTimes(seen: Observation): readonly number[] {
   ].filter((each) => each > context.time && each < Infinity);
 }
 
+/** A workload that began to run in time is only waited for. */
+export const overdueStops = ({ context, verdicts }: Observation): readonly FailedWorkload[] =>
+  verdicts.filter((each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each));
+
 /** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
 export function alarmOf(seen: Observation) {
-  const { context, verdicts, progress } = seen;
-  // A workload that began to run in time is only waited for.
-  const overdue = verdicts.filter((each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each));
+  const { context, progress } = seen;
+  const overdue = overdueStops(seen);
   const [first] = overdue;
   if (first === undefined) return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   const alarm = clearestBlocker(seen, overdue)!;

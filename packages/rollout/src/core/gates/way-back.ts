@@ -63,7 +63,7 @@ export function wayBackAdvice(seen: Observation, workload: FailedWorkload): read
   const move = moveOf(seen, workload, suspectNodes(seen));
   if (move === undefined) return [];
   if (move.obstacle !== undefined) return [`it cannot go back to old nodes, because ${move.obstacle}`];
-  return [`to get it back onto old nodes, cordon all updated nodes and delete its failing pods; for the commands, ${seeExplain}`];
+  return [`to get it back onto old nodes, cordon all updated nodes and delete its failing pods (${seeExplain})`];
 }
 
 /** We would uncordon it after its update, unless the cordon has another owner by then. */

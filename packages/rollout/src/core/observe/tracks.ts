@@ -198,9 +198,10 @@ export function keptSlotBlocker(name: string, { code, cause, until, isAbsent, is
     return blocked(code, `${name} ${cause}`, { shownAs: 'STARTING', help: `it has until ${shownTime(until!)} for that`, until });
   if (until !== undefined)
     return blocked(code, `${name} ${cause}`, { help: `it counts as unavailable, and as failed from ${shownTime(until)}`, until });
-  const intro =
-    code === 'NODE_WORSE'
-      ? `repair it, give the pool another version, ${isCheck ? 'change the check' : 'name the change under mayChange'} in the policy, or`
-      : 'to continue anyway,';
+  const allow = isCheck
+    ? 'if the check is wrong, change it in the policy'
+    : 'if the change is intended, name it under mayChange in the policy';
+  const remedies = code === 'NODE_WORSE' ? ['repair it, or give the pool another version', allow] : [];
+  const intro = [...remedies, 'to continue anyway,'].join('; ');
   return blocked(code, `${name} ${cause}`, advice({ type: isAbsent === true ? 'give-up' : 'accept', node: name, intro }));
 }

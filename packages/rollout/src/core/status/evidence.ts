@@ -5,12 +5,14 @@ import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drai
 import { schedulingFailure } from '../../drain/placement.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { problemConditionsOf } from '../../node/taints.js';
-import { type Blocker, type BlockerCode, withFacts } from '../../objects/blocker.js';
+import { blockerCodes } from '../../objects/blocker-codes.js';
+import { type Blocker, type BlockerCode, blockerOf, withFacts } from '../../objects/blocker.js';
 import { findCondition, groupBy, isReady, isTerminating, lazy, listed, nameOf, podName } from '../../objects/helpers.js';
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { inOrder } from '../../objects/read.js';
 import { shownTime } from '../../objects/time.js';
 import { isTrouble } from '../observe/baseline.js';
+import { symptomOf } from '../observe/pods.js';
 import type { ClusterFacts } from '../types.js';
 
 // What the objects show beyond a blocker's cause, so that a reader need not look it up. No decision depends on it.
@@ -30,6 +32,15 @@ export interface Evidence {
   readonly explained: (blocker: Blocker, subject: Subject) => Blocker;
 }
 
+/** A PodDisruptionBudget that is used up. */
+interface BudgetState {
+  readonly facts: readonly string[];
+  readonly lacksFailingPod: boolean;
+}
+
+/** Whether a pod has an error does not depend on the time. */
+const hasError = (pod: Pod): boolean => symptomOf(pod, 0, undefined)?.hasError === true;
+
 const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
   'BUDGET_IN_USE',
   'BUDGET_USED_UP',
@@ -48,15 +59,16 @@ export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: C
     const covered = [...pods, ...otherPods].filter(isLacking).flatMap((pod) => budgetsOf()(pod).map((budget) => ({ budget, pod })));
     return groupBy(covered, ({ budget }) => budgetName(budget));
   });
-  const states = new Map<PodDisruptionBudget, readonly string[]>();
+  const states = new Map<PodDisruptionBudget, BudgetState>();
 
-  function aboutBudget({ pods: own }: Subject): readonly string[] {
+  function aboutBudget({ pods: own }: Subject): BudgetState | undefined {
     const lackingIn = (budget: PodDisruptionBudget): readonly Pod[] => (unreadyPods().get(budgetName(budget)) ?? []).map(({ pod }) => pod);
     const usedUp = own.filter((pod) => evictionBlocker(pod, budgetsOf()(pod))?.code === 'BUDGET_USED_UP').flatMap(budgetsOf());
     const budget = usedUp.find((each) => lackingIn(each).some(schedulingFailure)) ?? usedUp[0];
-    if (budget === undefined) return [];
-    if (!states.has(budget)) states.set(budget, unhealthyPods(budget, lackingIn(budget)));
-    return states.get(budget)!;
+    if (budget === undefined) return undefined;
+    const lacking = lackingIn(budget);
+    if (!states.has(budget)) states.set(budget, { facts: unhealthyPods(budget, lacking), lacksFailingPod: lacking.some(hasError) });
+    return states.get(budget);
   }
 
   const about = ({ node, problemConditions }: Omit<Subject, 'pods'>, isUpdating = false): readonly string[] => [
@@ -64,15 +76,18 @@ export function evidenceOf({ nodes, pods = [], otherPods = [], budgets = [] }: C
     ...renaming(twinOf(node)),
     ...cordon(node),
   ];
-  return {
-    about,
-    explained: (blocker, subject) =>
-      withFacts(blocker, [
-        ...(aboutBudgets.has(blocker.code) ? aboutBudget(subject) : []),
-        ...about(subject, blocker.shownAs === 'UPDATING'),
-      ]),
-  };
+
+  function explained(blocker: Blocker, subject: Subject): Blocker {
+    const ofBudget = aboutBudgets.has(blocker.code) ? aboutBudget(subject) : undefined;
+    const advised = ofBudget?.lacksFailingPod === true ? withoutReassurance(blocker) : blocker;
+    return withFacts(advised, [...(ofBudget?.facts ?? []), ...about(subject, blocker.shownAs === 'UPDATING')]);
+  }
+  return { about, explained };
 }
+
+/** A budget that lacks a failing pod does not open by itself. */
+const withoutReassurance = (blocker: Blocker): Blocker =>
+  blocker.help === blockerCodes.QUEUED.help ? blockerOf({ ...blocker, help: 'check the events and logs of the failing pod' }) : blocker;
 
 /** Text that a node or a controller wrote, of any length. */
 export const quoted = (text: string): string => (text.length > 200 ? `${text.slice(0, 200)}...` : text).replace(/\s+/g, ' ').trim();

@@ -48,7 +48,10 @@ export const keepsSlot = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
 export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
   const conducted = context.conducted.get(member.name);
-  const judged = keepsSlot(conducted) ? conducted?.blocker : context.unproven.has(member.name) ? context.blocker : undefined;
+  // Once an unhealthy node is to get its next update, what that update waits for matters more.
+  const isUnproven = member.phase === 'Idle' && context.unproven.has(member.name);
+  const poolBlocker = isUnproven ? context.blocker : undefined;
+  const judged = keepsSlot(conducted) ? conducted?.blocker : poolBlocker;
   const recorded =
     setAsideBlocker(context.setAside, member.name) ??
     judged ??

@@ -8,7 +8,7 @@ import { isAboutHealth } from '../../core/gates/policy.js';
 import { keptSlotBlocker } from '../../core/observe/tracks.js';
 import { evidenceOf, quoted } from '../../core/status/evidence.js';
 import { drainOf } from '../../core/steps/drain.js';
-import { asConducted, type ConductorRollout } from './driver.js';
+import { asConducted, type ConductedNode, type ConductorRollout } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
 import { failureOf } from './slots.js';
 import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
@@ -78,7 +78,7 @@ function nodeStatus(view: ConductorView, seen: ObservedNode, blocker: BlockerOfC
   return isCandidate ? { ...base, state: 'waiting', detail: outOfService, blocker } : { ...base, state: 'done', detail: outOfService };
 }
 
-/** Whether the conductor can go on, and why it starts no node. Unlike the pool's status, that does not change with time alone. */
+/** Whether the conductor can go on, and why it starts no node. Unlike in the pool's status, a wait without a failure never stops it. */
 export function courseOf({ maxUnavailable }: ConductorView, rollout: ConductorRollout, nodes: readonly ConductorNode[]) {
   const found = rollout.halt();
   // The conductor has always named the limit, and the failures that stop it, in its own words.
@@ -87,7 +87,27 @@ export function courseOf({ maxUnavailable }: ConductorView, rollout: ConductorRo
     : (found as BlockerOfConductor | undefined);
   if (halt !== undefined && needsPerson(halt)) return { state: 'stopped', blocker: halt, isHalted: true } as const;
   const { blocker } = rollout.starts();
-  return { ...sumUp(nodes, maxUnavailable, blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker)), isHalted: false };
+  const byPolicy = blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker);
+  if (isStoppedByWorkload(rollout, nodes))
+    return { state: 'stopped', blocker: byPolicy ?? (rollout.starts().alarm as BlockerOfConductor), isHalted: false } as const;
+  return { ...sumUp(nodes, maxUnavailable, byPolicy), isHalted: false };
+}
+
+/** Whether a failing workload needs manual action, and nothing is left that a conductor has to finish or to wait for. */
+function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly ConductorNode[]): boolean {
+  const { recovery, calls, blocker, keptSlots, skipped } = rollout.starts();
+  if (recovery === undefined || recovery.areWorkloadsRecovering) return false;
+
+  const hasCallsLeft = hasTrait(blocker, 'call') || calls.some(({ kind }) => kind === 'hook');
+  const isUnderWay = ({ name, state }: ConductorNode): boolean => !['waiting', 'done', 'failed'].includes(state) && !keptSlots.has(name);
+  if (hasCallsLeft || nodes.some(isUnderWay)) return false;
+
+  const dueNodes = new Set(recovery.dueNodes);
+  const startsByItself = (member: ConductedNode): boolean => {
+    const obstacle = nodeBlocker(rollout, member) ?? skipped.get(member.name);
+    return obstacle === undefined || !needsPerson(obstacle);
+  };
+  return !rollout.nodes.some((member) => dueNodes.has(member.name) && startsByItself(member));
 }
 
 function sumUp(

@@ -111,8 +111,9 @@ export type DrainingPlan = Omit<ConductorPlan, 'writes'> & { readonly writes: re
 export interface ConductorPlan {
   /**
    * `done`: no node needs an update, and the last ones have passed all checks. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may change by itself.
-   * `held`: only held nodes are left. `stopped`: a person has to act. Time alone never
-   * makes it `stopped`; `poolStatus` says when a wait has lasted too long.
+   * `held`: only held nodes are left. `stopped`: a person has to act. That includes a failing workload once it needs manual action,
+   * unless it is recovering, a fix is about to start or a hook has yet to be called. A wait without a failure is never `stopped`;
+   * `poolStatus` says when it has lasted too long.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
   /** Where the pool stands, and whether it needs a person. */

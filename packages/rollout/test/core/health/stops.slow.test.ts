@@ -153,14 +153,11 @@ describe.each(matrix(draining))('a retrial in %s', (kind, it) => {
   });
 });
 
-describe.each<[string, (policy: PoolPolicy) => Rollout]>([
-  ['an InPlacePool without a target', (policy) => new WithoutTarget(policy, 4)],
-  ['a conductor', (policy) => kinds.conductor(policy, 4)],
-])('%s, which cannot see its version', (_, create) => {
-  const giveUp = (pool: Rollout, name: string): unknown => pool.scaleDown(name).setAside(name, { as: 'gone' });
+const giveUp = (pool: Rollout, name: string): unknown => pool.scaleDown(name).setAside(name, { as: 'gone' });
 
+describe('an InPlacePool without a target, which cannot see its version', () => {
   function withoutHost(takeAway: (pool: Rollout, name: string) => unknown): Rollout {
-    const pool = stop(create({}), []);
+    const pool = stop(new WithoutTarget({}, 4), []);
     takeAway(pool, first);
     pool.pods = [];
     pool.policy = { maxUnavailable: 3 };
@@ -189,11 +186,55 @@ describe.each<[string, (policy: PoolPolicy) => Rollout]>([
   });
 });
 
-it.each<Kind>(['Machines', 'planNodes', 'InPlacePool'])('%s names its version, and gives the accused one to no other host', (kind) => {
+it.each<Kind>(automatic)('%s gives a version that has stopped it to no other host', (kind) => {
   const pool = stop(kinds[kind]({}, 4), []);
   pool.setAside(first, { as: 'repair' });
   pool.pods = [];
   expect([pool.after(0), pool.after(3 * week), pool.newVersion().after(0)]).toEqual([1, 1, 2]);
+});
+
+describe.each<Kind>(['conductor', 'selecting conductor'])('under a %s', (kind) => {
+  it('a fixed image finishes after the canary was set aside', () => {
+    const pool = stop(kinds[kind](withCanary, 4), []);
+    pool.setAside(first, { as: 'repair' });
+    pool.pods = [];
+    expect([pool.after(0), pool.after(3 * week), pool.newVersion().after(0)]).toEqual([1, 1, 2]);
+    pool.update(second);
+    land(pool, app('web', second)).after(0);
+    pool.setAside(first, undefined);
+    expect(finishes(pool)).toBe(true);
+  });
+
+  /** The only updated node is gone, and the Shoot has a fixed image by now. */
+  function withoutCanary(): Rollout {
+    const pool = stop(kinds[kind](withCanary, 4), []);
+    giveUp(pool, first);
+    pool.pods = [];
+    pool.after(0);
+    return pool.newVersion();
+  }
+
+  it('a fixed image finishes after the canary was deleted, by the way out that the pool names', () => {
+    const pool = withoutCanary();
+    expect([pool.after(3 * week), blamed(pool)]).toEqual([1, 'apps/web']);
+    expect(needOf(pool)?.help).toMatch(
+      /none is left; first .* give the Shoot a fixed version .*; only then, .* set apps\/web aside as accepted$/,
+    );
+    pool.policy = { ...pool.policy, maxUnavailable: 3 };
+    pool.setAside('apps/web', { as: 'accepted' });
+    expect([pool.after(0), finishes(pool)]).toEqual([2, true]);
+  });
+
+  it('the workload is judged again if that decision is undone after the next canary', () => {
+    const pool = withoutCanary();
+    pool.setAside('apps/web', { as: 'accepted' });
+    pool.update(second);
+    pool.setAside('apps/web', undefined);
+    land(pool, app('web', second, crashing)).after(0);
+    expect([pool.run(60).started, blamed(pool)]).toEqual([[first, second], 'apps/web']);
+    becomes(pool, app('web', second));
+    expect(finishes(pool)).toBe(true);
+  });
 });
 
 it.each<Kind>(['Machines', 'planNodes', 'InPlacePool'])('%s gives a cordoned canary its fix only if the policy allows that', (kind) => {

@@ -1,0 +1,45 @@
+// What may still end a stop without a user, once that stop needs manual action. `roll` waits for it instead of exiting.
+import type { Pod } from '@gardener-inplace/api';
+import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import type { Observation } from '../observation.js';
+import { isFailing } from '../observe/failed-workloads.js';
+import { symptomOf } from '../observe/pods.js';
+import { isPodOf } from '../observe/workload-names.js';
+import type { Recovery } from '../outcome.js';
+import { dueRetrial } from '../proof/trial.js';
+import type { FailedWorkload } from '../record/failed-workload.js';
+import { takesFix } from './fixes.js';
+import { blockerFor } from './table.js';
+import { overdueStops } from './version-verdict.js';
+
+export const findRecovery = (observation: Observation): Recovery => ({
+  areWorkloadsRecovering: overdueStops(observation).every((workload) => isRecovering(observation, workload)),
+  dueNodes: findDueNodes(observation),
+});
+
+/** Whether the workload runs on an updated node, or is starting on one and fails on none. */
+function isRecovering({ context, updated }: Observation, workload: FailedWorkload): boolean {
+  if (workload.wellSince !== undefined) return true;
+  const belongsToWorkload = (pod: Pod): boolean => isPodOf(workload, pod);
+  const problems = updated.flatMap(({ name, node }) => {
+    const pods = context.podsOn(name).filter(belongsToWorkload);
+    return pods.flatMap((pod) => symptomOf(pod, context.time, node) ?? []);
+  });
+  return problems.length > 0 && !problems.some(isFailing);
+}
+
+/** A closed window or a soak ends by itself. A failure that the user is asked to accept does not. */
+const endsByItself = (blocker: Blocker | undefined): boolean =>
+  blocker === undefined || (!needsPerson(blocker) && blocker.action === undefined);
+
+/** The waiting nodes that will take a fix, or be drained to try a workload, when their turn comes. */
+function findDueNodes(observation: Observation): readonly string[] {
+  const { context, progress } = observation;
+  const mayTakeFix = endsByItself(blockerFor('fix', observation));
+  const mayTryWorkload = endsByItself(blockerFor('retrial', observation));
+  const triesWorkload = mayTryWorkload ? dueRetrial(context, progress, observation) : undefined;
+  return context.nodes
+    .filter((member) => member.state === 'waiting')
+    .filter((member) => (takesFix(observation, member) ? mayTakeFix : triesWorkload?.(member.name) === true))
+    .map(({ name }) => name);
+}
