@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { run } from '@gardener-inplace/cli';
-import { badImage, gpusOf, manual } from '@gardener-inplace-tests/cluster';
+import { badImage, gpusOf, manual, technicalID } from '@gardener-inplace-tests/cluster';
 import { checkStopped, recordCordons, type Stage, whyNoBadImage, withBadImage } from '@gardener-inplace-tests/cluster/demo';
 
 const policy = [
@@ -33,7 +33,7 @@ export async function stopBadImage(stage: Stage): Promise<void> {
   const file = join(landscape.directory, 'policy.yaml');
   await writeFile(file, `${policy.join('\n')}\n`);
   // `run` is the plugin as a function. A process would be the previous release in the rollback rehearsal, and might not know these keys.
-  const args = ['roll', manual, '--policy', file, '--yes', '--kubeconfig', landscape.kubeconfig];
+  const args = ['roll', manual, '--policy', file, '--yes', '-n', technicalID, '--kubeconfig', landscape.kubeconfig];
   const { code, errors } = await wait.forCommand(`kubectl inplace roll ${manual}`, (io) => run(args, io));
   for (const line of errors.trim().split('\n')) screen.line(line);
 

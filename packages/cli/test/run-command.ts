@@ -33,3 +33,6 @@ export async function* textInput(text: string): AsyncGenerator<string> {
 
 /** Lines as they are printed; tests stay readable. */
 export const lines = (...all: readonly string[]): string => all.map((line) => `${line}\n`).join('');
+
+/** The output of `status` from its first table on. */
+export const belowHeadlines = (text: string): string => text.replace(/^(?:\S+: (?:stopped|waiting|paused|updating)\. .*\n)+\n/, '');

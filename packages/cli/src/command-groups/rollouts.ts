@@ -57,7 +57,7 @@ export const recovering: CommandGroup = {
     {
       name: 'hold',
       positionals: 'NODE…',
-      summary: 'leave nodes out of rollouts for a while, or call off a drain',
+      summary: 'leave nodes out of rollouts for a while, or cancel a drain',
       about: [
         'Rollouts skip a held node and continue with the others, until the hold ends or you run release. If roll is draining the node, any hold cancels that drain. Other drains continue after a plain hold. If a node has failed or is gone, use set-aside.',
         'With --cancel-drain, a node that is being drained is uncordoned. Evicted pods do not return. The command refuses if the update has been ordered, if the node may be half updated, or if Gardener drains it. All nodes are checked first.',

@@ -3,9 +3,11 @@ import { possibleTransitions, type Transition } from '@gardener-inplace/node-sta
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { sentenceKeyOf, sentenceOf, shortSentence } from '../output/advice.js';
+import { type Advice, sentenceKeyOf, sentenceOf, shortSentence } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
+import { ReasonWriter } from '../output/causes.js';
+import { isStopped } from '../output/headlines.js';
 import { podProblemLines, withPodProblems } from '../output/pod-problems.js';
 import { checkLines, dataOf, isAboutProgram, needLines, reasonOf, reportPools, targetPhrases, waitLines } from '../output/pool-report.js';
 import { joinedWarnings } from '../output/pool-warnings.js';
@@ -14,9 +16,9 @@ import { displayName } from '../output/reasons.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
 import { callOffBlocks } from '../output/stuck-drains.js';
-import { atMost, counted, grouped } from '../output/summarize.js';
+import { atMost, counted, grouped, moreLine } from '../output/summarize.js';
 import { kernelsText, nodeVersionText, poolVersionText, versionPhrases } from '../output/versions.js';
-import { wayBackBlocks } from '../output/way-back.js';
+import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import { meansNode, refuseStranded, unknownNodeHelp, withoutNamesakes } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
@@ -29,7 +31,7 @@ export async function execute(call: Call): Promise<void> {
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
   const loaded = withoutNamesakes(await loadPools(call, { about: 'reports', subject, policy }), call.names?.[0]);
-  const pools = reportPools(call, loaded, policy, nowOf(call)).map(withPodProblems);
+  const pools = reportPools(call, loaded, policy, nowOf(call)).map(withPodProblems).map(withWayBackBelow);
   const answer = answerOf(subject, meansNode(call), pools);
   if (answer === undefined) {
     if (!call.flags.filename) refuseStranded(call, loaded, subject);
@@ -107,25 +109,40 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const noted = nodes.filter(({ notes }) => notes.length > 0).length;
   const drainCheck = advice.commands.drainCheck(advice.argument());
   const bounded = (lines: readonly string[]): readonly string[] => atMost(lines, limit, '  ');
-  const reasonLines = (sameCode: readonly NodeReport[]): readonly string[] =>
-    grouped(sameCode, sentenceKeyOf).map((same) => {
-      const [{ blocker }] = same;
-      const names = same.map(({ node, missingNode = node }) => missingNode);
-      return `  ${reasonOf(same[0])}: ${listed(same.map(displayName), limit)}: ${shortSentence(sentenceOf(blocker, advice, names), blocker)}`;
-    });
-  const reasons = grouped(nodes, reasonOf).flatMap((sameCode) => bounded(reasonLines(sameCode)));
+  const writer = new ReasonWriter();
+  const reasons = grouped(nodes, reasonOf).flatMap((sameCode) => reasonLines(sameCode, advice, writer, limit));
+  const state = isComplete ? ', complete' : stopNote(reported);
   return [
-    `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${isComplete ? ', complete' : ''}`,
+    `pool ${title}: ${updated} of ${total} nodes updated, ${failed} failed${state}`,
     ...versionLines((part) => poolVersionText(reported, part), reported),
-    ...[...needLines(reported, [], reasons), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
+    ...[...needLines(reported, [], writer), ...waitLines(reported), ...reported.limitLines].map((line) => `  ${line}`),
     ...softTaintLines(nodes).map((line) => `  ${line}`),
     ...checkLines(report),
     ...bounded([...joinedWarnings(warnings, limit).map(warningLine), ...remarks.map((warning) => `  warning: ${warning}`)]),
     ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
-    ...reasons,
+    ...indented(reasons),
     ...(noted === 0 ? [] : [`  note: a drain would affect pods on ${counted(noted, 'node')}; see ${drainCheck}`]),
     ...bounded(nextSteps(report)),
   ];
+}
+
+const indented = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
+
+const stopNote = (pool: ReportedPool): string => (isStopped(pool) ? ', stopped' : '');
+
+/** A paragraph for each reason of nodes with the same code. An unhealthy node can have the same reason as the nodes that wait for it. */
+function reasonLines(sameCode: readonly NodeReport[], advice: Advice, writer: ReasonWriter, limit: number): readonly string[] {
+  const reasons = grouped(sameCode, sentenceKeyOf).map((reports) => {
+    const names = reports.map(({ node, missingNode = node }) => missingNode);
+    return { reports, sentence: sentenceOf(reports[0].blocker, advice, names) };
+  });
+  const paragraphs = grouped(reasons, ({ sentence }) => sentence);
+  const lines = paragraphs.slice(0, limit).flatMap((same) => {
+    const [{ reports, sentence }] = same;
+    const names = same.flatMap((reason) => reason.reports.map(displayName));
+    return writer.lines(`${reasonOf(reports[0])}: ${listed(names, limit)}`, reports[0].blocker, sentence);
+  });
+  return paragraphs.length <= limit ? lines : [...lines, moreLine(paragraphs.length - limit)];
 }
 
 function versionLines(textOf: Parameters<typeof versionPhrases>[0], pool: ReportedPool, nodes = pool.report.nodes): readonly string[] {
@@ -142,12 +159,14 @@ function nextSteps({ next = [], leader }: ReportedPool['report']): readonly stri
 function nodeText(pool: ReportedPool, report: NodeReport, next: readonly Transition[]): readonly string[] {
   const { phase, waitsFor, evacuations, findings, notes, agentProblems = [] } = report;
   const { until } = report.blocker;
+  const name = report.missingNode ?? report.node;
+  const writer = new ReasonWriter();
   return [
-    `node/${report.missingNode ?? report.node} of pool ${pool.pool}: ${phase}`,
-    `  ${reasonLine(report)}`,
+    `node/${name} of pool ${pool.pool}: ${phase}`,
+    ...indented(writer.lines(reasonOf(report), report.blocker, sentenceOf(report.blocker, pool.advice, [name]))),
     ...(until === undefined ? [] : [`  until: ${until}`]),
-    ...podProblemLines(pool, report).map((line) => `  ${line}`),
-    ...needLines(pool, [report], [reasonLine(report)]).map((line) => `  its pool ${line}`),
+    ...indented(podProblemLines(pool, report, writer)),
+    ...indented(needLines(pool, [report], writer, 'its pool ')),
     ...agentProblems.map((problem) => `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`),
     ...stagingOfNode(report).map((line) => `  ${line}`),
     ...versionLines((part) => nodeVersionText(report, pool, part), pool, [report]),

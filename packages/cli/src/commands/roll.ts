@@ -1,8 +1,8 @@
 import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { type ConductorOptions, runConductor } from '@gardener-inplace/controller';
 import { type KubeClient, type RequestFacts, systemClock } from '@gardener-inplace/kube-runtime';
-import { type Blocker, checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
-import { conductorLease, readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
+import { checkPolicy, type ConductorPlan, nodePools, type PoolPolicy } from '@gardener-inplace/rollout';
+import { readConductorRecord, runningPolicy } from '@gardener-inplace/rollout/conductor';
 import { type Cluster, refuseGarden, withCluster } from '../cluster/cluster.js';
 import { describeTarget } from '../cluster/configured-versions.js';
 import type { Call } from '../command-line/command.js';
@@ -19,8 +19,8 @@ import {
   rolledByOthers,
   throwWithAdvice,
 } from '../conductor/start.js';
+import { throwIfStopped } from '../conductor/stop.js';
 import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
-import { type Advice, detailOf, helpOf } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
@@ -28,7 +28,6 @@ import { writeBlocks } from '../output/text.js';
 import { noteThatRollMayNotLead } from '../pools/automatic-pools.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
-import { conductorAdvice } from '../pools/pool-advice.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
 import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
@@ -159,14 +158,18 @@ function poolOf(call: Call): string {
   return pool;
 }
 
-/** Nodes become candidates minutes after a Shoot is changed. Until `--wait` has passed, a pool without any is not yet finished. */
+/**
+ * Nodes become candidates minutes after a Shoot is changed. Until `--wait` has passed, a pool without any is not yet finished, and one that
+ * an earlier version has stopped may still get its fix.
+ */
 function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorPlan) => boolean {
   const duration = readDuration(wait);
   if (duration === undefined) throw usage(`--wait ${JSON.stringify(wait)} is not a duration`, 'use a value such as 90s, 15m or 2d');
   let earliestEnd = performance.now() + duration;
-  return ({ state }) => {
+  return ({ state, blocker, poolStatus }) => {
+    const mayAwaitFix = [blocker, poolStatus.needsPerson].some((each) => each?.action?.type === 'accept');
     // A node may be held since an earlier rollout.
-    if (state !== 'done' && state !== 'held') earliestEnd = 0;
+    if (state !== 'done' && state !== 'held' && !mayAwaitFix) earliestEnd = 0;
     return !follow && state !== 'rolling' && state !== 'waiting' && performance.now() >= earliestEnd;
   };
 }
@@ -216,13 +219,6 @@ async function ask(call: Call, pool: string, policy: PoolPolicy, plan: Conductor
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
 }
 
-function throwIfStopped(call: Call, pool: string, plan: ConductorPlan): void {
-  const { state, blocker } = plan;
-  if (state !== 'stopped' || blocker === undefined) return;
-  const advice = conductorAdvice(call, pool, plan);
-  throw new Problem(blocker.code, { where: `pool ${pool}`, detail: detailOf(blocker, advice), help: helpFor(blocker, advice) });
-}
-
 /** @param hadWork false if the pool had no candidates, which may only be because they come minutes after a Shoot is changed */
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan, hadWork: boolean): number {
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
@@ -233,20 +229,4 @@ function conclude({ stdout }: Call, pool: string, plan: ConductorPlan, hadWork: 
   const which = plan.nodes.some(({ blocker }) => blocker?.code === 'SET_ASIDE') ? 'nodes that are set aside or held' : 'held nodes';
   writeLine(stdout, `Only ${which} are left: ${listed(held)}.`);
   return onlyHeldNodesLeft;
-}
-
-function helpFor(blocker: Blocker, advice: Advice): string {
-  const afterwards = 'afterwards, run this command again to continue';
-  const [failure] = advice.failures();
-  if (blocker.code === 'NODES_FAILED' && failure !== undefined) {
-    const setAside = advice.commands.setAside(failure.node, 'repair');
-    return `${helpOf(blocker, advice)}; to go on without ${failure.node}, run ${setAside}; ${afterwards}`;
-  }
-  const { namespace, name } = conductorLease(advice.pool.name);
-  const helps: Readonly<Record<string, string>> = {
-    POOL_SEEMS_AUTOMATIC:
-      "check the pool's updateStrategy; if it is manual, stop selecting by hand and try again 10 minutes after the last update",
-    RECORD_UNREADABLE: `upgrade kubectl-inplace, or stop every roll and remove the annotation from the Lease ${namespace}/${name}`,
-  };
-  return helps[blocker.code] ?? afterwards;
 }

@@ -3,6 +3,7 @@ import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
+import { headlineBlocks } from '../output/headlines.js';
 import { createLiveView, heightOf } from '../output/live-view.js';
 import { dataOf, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
@@ -10,7 +11,7 @@ import { type Answer, formatOf, print } from '../output/print.js';
 import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
 import { callOffBlocks } from '../output/stuck-drains.js';
 import { textOf } from '../output/text.js';
-import { wayBackBlocks } from '../output/way-back.js';
+import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import { widthOf } from '../output/wrap.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { otherPoolLines, otherPools } from '../pools/other-pools.js';
@@ -56,10 +57,13 @@ function answerOf(call: Call, all: LoadedPools, policy: PoolPolicy, context: str
   const pools = reportPools(call, loaded, policy, nowOf(call));
   const withOthers = (blocks: readonly Block[]): readonly Block[] => (others.length === 0 ? blocks : [otherPoolLines(others), ...blocks]);
   // A view that is redrawn drops the lines that do not fit the terminal.
-  const remedies = call.flags.watch && call.stdout.isTTY ? [] : pools.flatMap((pool) => [...callOffBlocks(pool), ...wayBackBlocks(pool)]);
+  const isRedrawn = call.flags.watch && call.stdout.isTTY;
+  const remedies = isRedrawn ? [] : pools.flatMap((pool) => [...callOffBlocks(pool), ...wayBackBlocks(pool)]);
+  const shown = isRedrawn ? pools : pools.map(withWayBackBelow);
+  const tables = (isWide: boolean): readonly Block[] => (isWide ? wideStatusBlocks(shown) : fittingBlocks(call, shown));
   return {
     data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
-    blocks: ({ isWide }) => [...withOthers(isWide ? wideStatusBlocks(pools) : fittingBlocks(call, pools)), ...remedies],
+    blocks: ({ isWide }) => [...headlineBlocks(pools), ...withOthers(tables(isWide)), ...remedies],
     html: () => historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
     names: pools.flatMap(({ report }) => report.nodes.map(({ node }) => `node/${node}`)),
   };
@@ -74,7 +78,9 @@ function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]):
   const tables = statusBlocks(pools);
   if (!stdout.isTTY || !flags.watch) return tables;
   const width = widthOf(stdout);
-  const lines = textOf(tables, width).trimEnd().split('\n');
+  const lines = textOf([...headlineBlocks(pools), ...tables], width)
+    .trimEnd()
+    .split('\n');
   return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width) ? tables : summaryBlocks(pools);
 }
 

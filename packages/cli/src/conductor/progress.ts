@@ -3,11 +3,13 @@ import type { Blocker, ConductorNode, ConductorPlan, RolloutForecast } from '@ga
 import { timeText } from '@gardener-inplace/rollout/policy';
 import { type Advice, detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
+import { findFailure, shortCause } from '../output/failure.js';
 import { progressBar } from '../output/live-view.js';
 import { shorten } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { textOf } from '../output/text.js';
 import { wrapLines } from '../output/wrap.js';
+import { findCauseOfStop } from './stop.js';
 
 export interface Progress {
   readonly pool: string;
@@ -15,6 +17,8 @@ export interface Progress {
   readonly advice: Advice;
   readonly forecast: Pick<RolloutForecast, 'endsAt' | 'left'> | undefined;
   readonly now: string;
+  /** Set without `--follow`. */
+  readonly endsAtStop?: boolean;
   readonly timeZone?: string | undefined;
 }
 
@@ -44,11 +48,22 @@ export function expectedEnd({ forecast, now, timeZone }: Progress): readonly str
 }
 
 /** Waiting for a slot, a canary or the current wave is what a healthy rollout does. */
-export const waitOf = ({ state, blocker }: ConductorPlan, advice: Advice): string | undefined =>
-  blocker === undefined ||
-  (state === 'rolling' && ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODES_SKIPPED'].includes(blocker.code))
-    ? undefined
-    : `${state === 'stopped' ? 'stopped' : 'waiting'}: ${detailOf(blocker, advice)}`;
+const ordinaryWaits = ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODES_SKIPPED'];
+
+/**
+ * Why the rollout has stopped or waits.
+ *
+ * @param endsAtStop whether `roll` is going to end with an error, which has the evidence and the remedies
+ */
+export function waitOf(plan: ConductorPlan, advice: Advice, endsAtStop: boolean): string | undefined {
+  const { state, blocker, nodes, poolStatus } = plan;
+  const failure = findFailure(poolStatus, (node) => nodes.find(({ name }) => name === node)?.blocker);
+  const stop = state === 'stopped' ? findCauseOfStop(plan) : failure;
+  if (stop !== undefined && endsAtStop) return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
+  if (stop !== undefined) return `stopped: ${detailOf(stop, advice)}`;
+  if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code))) return undefined;
+  return `waiting: ${detailOf(blocker, advice)}`;
+}
 
 /** Every node waits a moment for its first answers, which is worth no line in a log. Only the cause tells that from a failure. */
 export const awaitsAnswer = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): boolean =>
@@ -64,7 +79,7 @@ export const skipOf = ({ name, state, blocker }: ConductorNode, advice: Advice):
 export function progressView(progress: Progress, height: number, width: number): string {
   const { pool, plan, advice } = progress;
   const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(([zone, nodes]) => `${zone} ${doneOf(nodes)}/${nodes.length}`);
-  const wait = waitOf(plan, advice);
+  const wait = waitOf(plan, advice, progress.endsAtStop === true);
   const summary = [
     countsOf(plan),
     ...(zones.length > 1 ? [`zones: ${zones.sort().join(', ')}`] : []),

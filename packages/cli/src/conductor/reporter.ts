@@ -11,8 +11,10 @@ import type {
 } from '@gardener-inplace/rollout';
 import { forecastConductor } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
+import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { withWholeSeconds } from '../output/block.js';
+import { shortCause } from '../output/failure.js';
 import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
@@ -104,27 +106,23 @@ export class Reporter {
     const lines = skipped.map((node) => `node/${node.name} skipped: ${skipOf(node, advice)}`);
     for (const line of limited(lines, advice.commands.explain(this.pool))) this.log(line);
 
-    // A failure has a line of its own, and so has a stop. The cause may be worded anew in each plan.
-    const need = plan.state === 'stopped' || plan.poolStatus.counts.failed > 0 ? undefined : plan.poolStatus.needsPerson;
-    if (this.isNew('need', need?.code) && need) {
-      this.log(`pool ${snapshot.pool} needs manual action (${need.code}): ${shorten(need.cause)}`);
-      const wayBack = wayBackText(this.pool, plan.poolStatus, advice.commands);
-      for (const line of wayBack.flatMap((block) => [...block, ''])) this.view.log(line);
-    }
+    this.logNeed(plan, advice);
 
     const now = nowOf(this.call);
+    const endsAtStop = this.call.flags.follow !== true;
     // A log shows the forecast only when the counts have changed.
     const progress = (): Progress => ({
       pool: snapshot.pool,
       plan,
       advice,
       now,
+      endsAtStop,
       timeZone: this.policy.timeZone,
       forecast: this.forecastOf(plan, snapshot, now),
     });
     if (stdout.isTTY) return this.view.update(progressView(progress(), heightOf(stdout), widthOf(stdout)));
     const counts = countsOf(plan);
-    const wait = plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice);
+    const wait = plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice, endsAtStop);
     if (this.isNew('counts', counts)) this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress())].join('; '));
     if (this.isNew('wait', wait)) this.log(wait);
   }
@@ -135,6 +133,19 @@ export class Reporter {
     const hooks = this.policy.hooks?.map(({ name }) => name) ?? [];
     const uncalled = hooks.length === 0 ? '' : ` Until then, no hook is called (${listed(hooks)}).`;
     writeLine(this.call.stderr, `Interrupted.${rest} Run the same command again to continue.${uncalled}`);
+  }
+
+  /** A failed node has a line of its own, and so has a stop for any other reason than a workload. */
+  private logNeed({ state, poolStatus }: ConductorPlan, advice: Advice): void {
+    const { needsPerson, counts } = poolStatus;
+    const isSaid = counts.failed > 0 || (state === 'stopped' && needsPerson?.action?.workload === undefined);
+    const need = isSaid ? undefined : needsPerson;
+    // The cause may be worded anew in each plan.
+    if (!this.isNew('need', need?.code) || need === undefined) return;
+    const cause = need.action?.workload === undefined ? shorten(need.cause) : shortCause(need);
+    this.log(`pool ${this.pool} needs manual action (${need.code}): ${cause}`);
+    const wayBack = wayBackText(this.pool, poolStatus, advice.commands);
+    for (const line of wayBack.flatMap((block) => [...block, ''])) this.view.log(line);
   }
 
   private logChange({ name, state, blocker, ...node }: ConductorNode, { record }: ConductorPlan): void {

@@ -33,6 +33,8 @@ export interface Advice {
   /** Replaces "no action needed" where that may not be true. */
   readonly wait?: string | undefined;
   readonly needsPerson?: boolean;
+  /** Set in an answer that ends with the way back if there is one, and so need not advise `explain` for it. */
+  readonly wayBack?: 'below' | 'none';
   /** Where the pods of a controller that is not active belong. */
   readonly controllerNamespace?: string | undefined;
 }
@@ -58,9 +60,14 @@ export const requests: Readonly<Record<BlockerAction['type'], (nodes: readonly s
   'check-drain': ([node], advice) => `run ${advice.commands.drainCheck(node ?? advice.argument())}`,
 };
 
+function wayBackHint(advice: Advice): string {
+  if (advice.wayBack === undefined) return ` (see ${advice.commands.explain(advice.argument())})`;
+  return advice.wayBack === 'below' ? ' (see below)' : '';
+}
+
 function requestOf(action: BlockerAction, nodes: readonly string[], advice: Advice): string | undefined {
   const request = requests[action.type](nodes, advice);
-  const intro = action.intro?.replace("the kubectl plugin's explain", () => advice.commands.explain(advice.argument()));
+  const intro = action.intro?.replace(" (see the kubectl plugin's explain)", () => wayBackHint(advice));
   return request && (intro === undefined ? request : `${intro} ${request}`);
 }
 

@@ -1,7 +1,8 @@
 // What `explain` says about pods that crash or cannot start. Most of them do not stop the rollout, so `status` leaves them out.
 import { blockerCodes, type NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
-import { sentenceOf, shortSentence } from './advice.js';
+import { sentenceOf } from './advice.js';
+import type { ReasonWriter } from './causes.js';
 import { counted } from './summarize.js';
 
 const help = "check the pod's events and logs";
@@ -22,11 +23,15 @@ function namingFirstPod(report: NodeReport): NodeReport {
 }
 
 /** The pods that the node's reason does not name, and what the pool does if it waits for one of the node's pods. */
-export function podProblemLines({ report, advice }: ReportedPool, { podProblems = [], blocker: own }: NodeReport): readonly string[] {
+export function podProblemLines(
+  { report, advice }: ReportedPool,
+  { podProblems = [], blocker: own }: NodeReport,
+  writer: ReasonWriter,
+): readonly string[] {
   const { blocker, needsPerson } = report.poolStatus;
   const unnamed = podProblems.filter((problem) => !own.cause.includes(problem));
   const lines = unnamed.map((problem) => `warning: ${problem}; ${help}`);
   const isSaid = needsPerson !== undefined || blocker?.cause === own.cause;
   if (blocker === undefined || isSaid || !podProblems.some((problem) => blocker.cause.includes(problem))) return lines;
-  return [...lines, `its pool waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(sentenceOf(blocker, advice), blocker)}`];
+  return [...lines, ...writer.lines(`its pool waits (${blocker.shownAs ?? blocker.code})`, blocker, sentenceOf(blocker, advice))];
 }

@@ -5,6 +5,8 @@ import { adviceFor } from '../pools/pool-advice.js';
 import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
 import { namespaceWarnings } from '../pools/workload-namespaces.js';
 import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
+import { ReasonWriter } from './causes.js';
+import { findFailure } from './failure.js';
 import { shorten } from './sanitize.js';
 import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 
@@ -39,6 +41,7 @@ export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBO
 function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { commands, pool }: Advice): string | undefined {
   if (absence !== undefined) return `but ${absence.summary}`;
   if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs manual action';
+  if (findFailure(report.poolStatus, () => undefined) !== undefined) return 'but an updated node is unhealthy';
   if (doubt?.isStale) return 'provided that a controller runs';
   if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
   return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
@@ -50,23 +53,25 @@ export const adviceForNeed = (advice: Advice): Advice => ({ ...advice, wait: 'fi
 /**
  * Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure.
  *
- * @param said other lines of the same answer, whose sentences are not repeated
+ * @param writer has written the other reasons of the same answer, which are not repeated
+ * @param subject the words in front of "needs manual action"
  */
 export function needLines(
   { report: { poolStatus }, advice }: ReportedPool,
   shown: readonly NodeReport[] = [],
-  said: readonly string[] = [],
+  writer = new ReasonWriter(),
+  subject = '',
 ): readonly string[] {
   const { needsPerson: need } = poolStatus;
   if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  const title = `needs manual action (${need.code})`;
-  const sentence = shortSentence(sentenceOf(need, adviceForNeed(advice)), need);
-  return [said.some((line) => line.endsWith(sentence)) ? title : `${title}: ${sentence}`];
+  return writer.lines(`${subject}needs manual action (${need.code})`, need, sentenceOf(need, adviceForNeed(advice)), '');
 }
 
+export const needLinesWithName = (pool: ReportedPool, shown?: readonly NodeReport[]): readonly string[] =>
+  needLines(pool, shown, new ReasonWriter(), `pool ${pool.pool} `);
+
 /** The same for several pools, each by its name. */
-export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
-  pools.flatMap((pool) => needLines(pool).map((line) => `pool ${pool.pool} ${line}`));
+export const needsOf = (pools: readonly ReportedPool[]): readonly string[] => pools.flatMap((pool) => needLinesWithName(pool));
 
 /** Why the pool is not complete, if none of its nodes waits for anything. It may have no nodes at all. */
 export function waitLines({ report: { poolStatus, nodes }, advice }: ReportedPool): readonly string[] {

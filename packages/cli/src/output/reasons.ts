@@ -4,7 +4,8 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import type { Blocker, NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { helpOf, sentenceKeyOf } from './advice.js';
-import { adviceForNeed, needLines, reasonOf, waitLines } from './pool-report.js';
+import { remedyList, withoutRepetitions } from './causes.js';
+import { adviceForNeed, needLinesWithName, reasonOf, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { counted, grouped, withoutNodeName } from './summarize.js';
 import { textWidth } from './wrap.js';
@@ -52,7 +53,7 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
     if (left > 0) lines.push(`  for the causes of ${counted(left, 'more node')}, use -o wide`);
     shown.push(...reasons);
   }
-  return [...[...needOf(pool, shown), ...waitLines(pool)].map((line) => `pool ${pool.pool} ${line}`), ...lines];
+  return [...needOf(pool, shown), ...waitLines(pool).map((line) => `pool ${pool.pool} ${line}`), ...lines];
 }
 
 /** The largest group comes first. Causes that differ only in the name of their own node count as one, unless each has a command. */
@@ -103,6 +104,8 @@ function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): rea
     const causes = same.map(({ names, cause }) => `  ${reasons.length > 1 ? `${listed(names)}: ` : ''}${shorten(cause)}`);
     // A command names its subject. Advice such as "check its kubelet" means other nodes under each code.
     if (help.includes('kubectl ') && earlier.some((reason) => reason.help === help)) return causes;
+    const list = remedyList(help);
+    if (list !== undefined) return [...causes, ...list.map((item) => `  ${item}`)];
     const sentence = `${causes[0]}; ${help}`;
     return causes.length === 1 && sentence.length <= textWidth ? [sentence] : [...causes, `  ${help}`];
   });
@@ -112,10 +115,12 @@ function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): rea
 function needOf(pool: ReportedPool, shown: readonly Reason[]): readonly string[] {
   const need = pool.report.poolStatus.needsPerson;
   if (need === undefined) return [];
-  const title = `needs manual action (${need.code})`;
-  const whole = needLines(pool, pool.report.nodes);
+  const title = `pool ${pool.pool} needs manual action (${need.code})`;
+  const whole = needLinesWithName(pool, pool.report.nodes);
   if (whole.length === 0) return [title];
   const help = sharedHelp(need, [], pool);
   if (!shown.some((reason) => reason.help === help)) return whole;
-  return [shown.some(({ cause }) => cause === need.cause) ? title : `${title}: ${shorten(need.cause)}`];
+  const shownCauses = shown.map(({ cause }) => cause);
+  const rest = withoutRepetitions(need.cause, shownCauses);
+  return [rest === '' ? title : `${title}: ${rest}`];
 }

@@ -3,7 +3,7 @@ import type { ReportedPool } from '../pools/pool.js';
 import { shortSentence } from './advice.js';
 import { agentWarnings } from './agent-problems.js';
 import { type Block, type Table, table } from './block.js';
-import { needLines, poolTitles, reasonOf, spansNamespaces, stateOf, statusVersions, waitLines } from './pool-report.js';
+import { needLinesWithName, poolTitles, reasonOf, spansNamespaces, stateOf, statusVersions, waitLines } from './pool-report.js';
 import { isRequest, requestLines, warningLines } from './pool-warnings.js';
 import { reasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
@@ -44,7 +44,8 @@ function wideHeader(reported: ReportedPool): Lines {
   const { pool, report } = reported;
   return [
     ...leaderLines(reported),
-    ...[...needLines(reported, report.nodes), ...waitLines(reported)].map((line) => `pool ${pool} ${line}`),
+    ...needLinesWithName(reported, report.nodes),
+    ...waitLines(reported).map((line) => `pool ${pool} ${line}`),
     ...report.warnings.map((each) => `${isRequest(each) ? '' : 'warning: '}pool ${pool}: ${each.detail}; ${each.help}`),
     ...stagingLines(reported),
     ...agentWarnings(report.nodes),

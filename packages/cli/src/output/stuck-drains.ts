@@ -12,7 +12,7 @@ const refusals: readonly NodeReport['waitsFor'][] = [
 ];
 
 /** An ordinary wait, such as that of pods for their turn, is shown under a calmer code. */
-const isStuck = ({ waitsFor, blocker }: NodeReport): boolean => refusals.includes(waitsFor) && blocker.shownAs === undefined;
+export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean => refusals.includes(waitsFor) && blocker.shownAs === undefined;
 
 const mostNodes = 5;
 
@@ -22,5 +22,5 @@ export function callOffBlocks({ report, advice }: ReportedPool, asked?: NodeRepo
   const draining = nodes.filter(({ phase }) => phase === 'Draining');
   const commands = draining.flatMap(({ node }) => advice.callOff(node) ?? []).slice(0, mostNodes);
   if (commands.length === 0) return [];
-  return [['If you need a node back before its update, call off its drain:', ...commands.map((command) => `  ${command}`)]];
+  return [['If you need a node back before its update, cancel its drain:', ...commands.map((command) => `  ${command}`)]];
 }

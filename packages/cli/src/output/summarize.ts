@@ -10,7 +10,9 @@ export const grouped = <T>(items: readonly T[], keyOf: (item: T) => string): rea
 
 /** The first lines, and the number of the others. */
 export const atMost = (lines: readonly string[], most: number, indent = ''): readonly string[] =>
-  lines.length <= most ? lines : [...lines.slice(0, most), `${indent}and ${lines.length - most} more; use -o wide to list them all`];
+  lines.length <= most ? lines : [...lines.slice(0, most), indent + moreLine(lines.length - most)];
+
+export const moreLine = (count: number): string => `and ${count} more; use -o wide to list them all`;
 
 /** @example withoutNodeName('the agent on gpu-1 is too old', 'gpu-1') // 'the agent on the node is too old' */
 export const withoutNodeName = (text: string, node: string): string =>

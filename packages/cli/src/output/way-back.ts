@@ -12,6 +12,12 @@ type Lines = readonly string[];
 const section = (title: string, commands: Lines): readonly Lines[] =>
   commands.length === 0 ? [] : [[title, ...commands.map((line) => `  ${line}`)]];
 
+/** The pool for an answer that ends with `wayBackBlocks`. */
+export const withWayBackBelow = (pool: ReportedPool): ReportedPool => ({
+  ...pool,
+  advice: { ...pool.advice, wayBack: pool.report.poolStatus.wayBack === undefined ? 'none' : 'below' },
+});
+
 export const wayBackBlocks = ({ pool, report, advice }: ReportedPool): readonly Lines[] =>
   wayBackText(pool, report.poolStatus, advice.commands);
 

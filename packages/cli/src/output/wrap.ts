@@ -37,6 +37,20 @@ function piecesOf(text: string): readonly string[] {
   return pieces;
 }
 
+/** The parts of a sentence between its semicolons. A semicolon inside a command, such as in a quoted path, does not count. */
+export function clausesOf(text: string): readonly string[] {
+  const clauses: string[] = [];
+  let words: string[] = [];
+  for (const piece of piecesOf(text)) {
+    const endsClause = piece.endsWith(';');
+    words.push(endsClause ? piece.slice(0, -1) : piece);
+    if (!endsClause) continue;
+    clauses.push(words.join(' '));
+    words = [];
+  }
+  return words.length === 0 ? clauses : [...clauses, words.join(' ')];
+}
+
 function commandEnd(text: string, programEnd: number): number {
   let end = programEnd;
   while (end < text.length) {

@@ -2,22 +2,25 @@ import { sanitize } from '../output/sanitize.js';
 import { joined, widthOf, wrapLines } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
-/** Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. */
+/** Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. A list of remedies may follow. */
 export class Problem extends Error {
   override readonly name = 'Problem';
 
   constructor(
     /** Stable, for example `NODE_UNKNOWN`. */
     readonly code: string,
-    readonly facts: { readonly where: string; readonly detail: string; readonly help: string },
+    readonly facts: { readonly where: string; readonly detail: string; readonly help: string; readonly remedies?: readonly string[] },
   ) {
     super(facts.detail);
   }
 }
 
-/** The three lines of a problem, wrapped at `width`. */
-export const describeProblem = ({ code, facts: { where, detail, help } }: Problem, width = Infinity): string =>
-  joined(wrapLines([`error: ${detail} (${code})`, `  where: ${where}`, `  help: ${help}`].map(sanitize), width));
+/** The lines of a problem, wrapped at `width`. */
+export function describeProblem({ code, facts }: Problem, width = Infinity): string {
+  const { where, detail, help, remedies = [] } = facts;
+  const lines = [`error: ${detail} (${code})`, `  where: ${where}`, `  help: ${help}`, ...remedies.map((remedy) => `    - ${remedy}`)];
+  return joined(wrapLines(lines.map(sanitize), width));
+}
 
 export const writeProblems = (output: Output, problems: readonly Problem[]): void =>
   void output.write(problems.map((problem) => describeProblem(problem, widthOf(output))).join(''));

@@ -73,7 +73,7 @@ it('names all of 300 nodes, in lines that a terminal takes', async () => {
 
 it('an alarm cuts no list, and says where the commands are', async () => {
   const objects = objectsOf(9).map((each) => (each.metadata?.name?.startsWith('os-') ? { ...each, spec: { unschedulable: true } } : each));
-  expect(await fromFile('plan', objects)).toMatch(/needs manual action.*uncordon 9 nodes.*see kubectl inplace explain os/);
+  expect(await fromFile('plan', objects)).toMatch(/needs manual action.*uncordon 9 nodes.*see kubectl inplace explain os/s);
   expect(await fromFile('explain os', objects)).toContain('uncordon them: os-0, os-1, os-2, os-3, os-4, os-5, os-6, os-7, os-8');
 });
 

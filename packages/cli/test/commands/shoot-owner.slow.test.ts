@@ -45,6 +45,8 @@ describe.each([403, 404])('in a cluster that answers %d for machines', (code) =>
     expect(await shoot.inplace('status')).toEqual({
       code: 0,
       stdout: lines(
+        'gpu: stopped. The update of gpu-2 failed: disk full.',
+        '',
         'NAME   STRATEGY    NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT       STATE',
         'gpu    <unknown>   4       1         1        1             <unknown>   Failed',
         '',
@@ -226,6 +228,8 @@ describe('with nodes alone', () => {
     await runCommand(['status', '-f', '-'], { stdin: JSON.stringify({ kind: 'List', items }), stdout });
     expect(text).toBe(
       lines(
+        'gpu: stopped. The update of gpu-4999 failed: the node agent reported a failure.',
+        '',
         'gpu  Failed   [########--------] 2500/5000 updated, 1 failed, 1 unavailable',
         '',
         'pool gpu needs manual action (FAILED)',

@@ -2,7 +2,7 @@ import { resources } from '@gardener-inplace/api';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
-import { lines } from '../run-command.js';
+import { belowHeadlines, lines } from '../run-command.js';
 
 it('status -o wide and explain show the taint of waiting nodes with its owner', async () => {
   const landscape = await startLandscape([poolFixture('auto', 'Auto', 2)]);
@@ -42,6 +42,9 @@ describe('status', () => {
     expect(await landscape.inplace('status')).toEqual({
       code: 0,
       stdout: lines(
+        'auto: waiting. No node can be selected now.',
+        'hand: waiting. hand-1 is not selected yet.',
+        '',
         'NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE',
         'auto   Auto       2       0         0        0             1        Waiting',
         'hand   Manual     1       0         0        0             <none>   Waiting',
@@ -66,6 +69,8 @@ describe('status', () => {
   it('shows one pool, and more columns in the wide table', async () => {
     expect((await landscape.inplace('status', 'hand', '-o', 'wide')).stdout).toBe(
       lines(
+        'hand: waiting. hand-1 is not selected yet.',
+        '',
         'NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE     KUBELET     OS',
         'hand   Manual     1       0         0        0             <none>   Waiting   <unknown>   <unknown>',
         '',
@@ -98,7 +103,9 @@ describe('status', () => {
   it('names namespaces where there are several', async () => {
     const { deployment } = poolFixture('far', 'Auto', 0);
     landscape.cluster.store.put(resources.machineDeployments, { ...deployment, metadata: { ...deployment.metadata, namespace: 'far' } });
-    const [titles, first] = (await landscape.inplace('status', '-A')).stdout.split('\n');
+    const { stdout } = await landscape.inplace('status', '-A');
+    expect(stdout).toMatch(/^shoot--dev--demo\/auto: waiting\./);
+    const [titles, first] = belowHeadlines(stdout).split('\n');
     expect([titles, first]).toEqual([
       'NAMESPACE          NAME   STRATEGY   NODES   UPDATED   FAILED   UNAVAILABLE   LIMIT    STATE',
       'far                far    Auto       0       0         0        0             0        Complete',

@@ -26,7 +26,7 @@ describe('roll', () => {
     await shoot.run('roll gpu --yes', interruptAt('waiting: a is back from its update, and still starting'));
     expect(await shoot.run('roll gpu --yes', at('12:30'))).toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(/a is degraded .* nvidia.com\/gpu fell from 8 to 0; .*NODE_WORSE/),
+      stderr: expect.stringMatching(/a is degraded .* nvidia.com\/gpu fell from 8 to 0 \(NODE_WORSE\)/),
     });
     expect((await shoot.run('set-aside a --because accepted')).stdout).toBe('node/a set aside as accepted\n');
     expect([(await shoot.run('roll gpu --yes', at('12:31'))).code, shoot.selections]).toEqual([0, ['a', 'b']]);

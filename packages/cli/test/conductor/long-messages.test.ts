@@ -27,9 +27,11 @@ describe("an agent's failure message of 100 kB", () => {
 
   it.each(['status', 'status -o wide', 'explain a', 'explain gpu', 'lint'])('leaves a long command of %s whole', async (line) => {
     const { stdout, stderr } = await shoot.run(`${line} --kubeconfig ${'/'.repeat(300)}${shoot.kubeconfig}`);
-    const cut = (stdout + stderr).match(/characters left out.*(\n {2}fix .*)?/g) ?? [];
-    expect(cut).not.toEqual([]);
-    for (const each of cut) expect(each).toContain('run kubectl inplace retry a ');
+    const cut = (stdout + stderr).match(/characters left out.*(\n +(- )?fix .*)?/g) ?? [];
+    // The same advice is given only once.
+    const advised = cut.filter((each) => each.includes('fix the cause'));
+    expect(advised).not.toEqual([]);
+    for (const each of advised) expect(each).toContain('run kubectl inplace retry a ');
   });
 
   it('is cut in the summary of a large pool', async () => {

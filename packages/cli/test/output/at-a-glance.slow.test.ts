@@ -5,7 +5,7 @@ import * as given from '../advice/situations.js';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
 import { failedNode, plainNode, plainPool, startPlainCluster } from '../plain-pools/plain-cluster.js';
-import { lines } from '../run-command.js';
+import { belowHeadlines, lines } from '../run-command.js';
 
 const { after, change, claimed, failing, inPlace, leased, marked, recording, shoot, withMachines } = given;
 
@@ -58,7 +58,7 @@ it.each([
     pools: { report: { nodes: { detail: string; blocker: { cause: string } }[] } }[];
   };
   for (const { detail, blocker } of pools.flatMap(({ report }) => report.nodes)) {
-    expect([blocker.cause, text.split(blocker.cause).length - 1]).toEqual([blocker.cause, 1]);
+    expect([blocker.cause, belowHeadlines(text).split(blocker.cause).length - 1]).toEqual([blocker.cause, 1]);
     expect(wide).toContain(detail);
   }
   for (const columns of [50, 100]) expect(commandsIn(await watched(columns, 40)).toSorted()).toEqual(commandsIn(text).toSorted());
@@ -124,7 +124,10 @@ it('has a few short lines below the tables, however many nodes have failed or ar
       : marked(plainNode(`os-${index}`, pool, 'outdated'), {}, { [marks.updateRequest]: `ticket ${index % 50}` }),
   );
   landscape = await startPlainCluster([pool, ...nodes]);
-  const below = (await output('status')).split('\n\n').slice(2).join('\n');
+  const below = belowHeadlines(await output('status'))
+    .split('\n\n')
+    .slice(2)
+    .join('\n');
   expect(below).toContain('for the causes of 495 more nodes, use -o wide');
   expect(below.length).toBeLessThan(3000);
 });

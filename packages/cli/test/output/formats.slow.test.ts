@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 import { type Landscape, startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
+import { belowHeadlines } from '../run-command.js';
 
 let landscape: Landscape;
 const printed = async (command: string, format: string): Promise<string> => (await landscape.inplace(command, '-o', format)).stdout;
@@ -21,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => landscape.stop());
 
 /** The lines of the first table: those before an empty line. */
-const tableOf = (text: string): readonly string[] => (text.split('\n\n')[0] ?? '').trimEnd().split('\n');
+const tableOf = (text: string): readonly string[] => (belowHeadlines(text).split('\n\n')[0] ?? '').trimEnd().split('\n');
 
 /** Where a table's columns begin, by its titles. */
 const columns = (titles: string): readonly number[] => [...titles.matchAll(/\S+/g)].map(({ index }) => index);

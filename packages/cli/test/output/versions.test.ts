@@ -5,7 +5,7 @@ import { changeText } from '../../src/output/versions.js';
 import { gpuNode } from '../conductor/shoot-cluster.js';
 import { startLandscape } from '../landscape/landscape.js';
 import { poolFixture } from '../landscape/pools.js';
-import { type Given, lines, runCommand } from '../run-command.js';
+import { belowHeadlines, type Given, lines, runCommand } from '../run-command.js';
 
 const candidate = { [marks.candidate]: 'true' };
 const selected = { ...candidate, [marks.selected]: 'true' };
@@ -24,7 +24,9 @@ async function shown(line: string, items: readonly object[], given: Given = {}):
   return (await runCommand([...line.split(' '), '-f', '-'], { stdin, ...given })).stdout;
 }
 const poolRow = async (items: readonly object[]): Promise<readonly string[]> =>
-  (await shown('status -o wide', items)).split('\n')[1]!.split(/ {3,}/);
+  belowHeadlines(await shown('status -o wide', items))
+    .split('\n')[1]!
+    .split(/ {3,}/);
 
 it.each([
   [['1.0'], '1.0', '1.0'],
@@ -58,7 +60,7 @@ describe('status', () => {
     let text = '';
     const nodes = Array.from({ length: 101 }, (_, index) => old(`old-${index}`));
     await shown('status', [done, ...nodes], { stdout: { isTTY: true, write: (part) => (text += part) } });
-    expect(text.split('\n')[1]).toBe(`  ${both}`);
+    expect(belowHeadlines(text).split('\n')[1]).toBe(`  ${both}`);
   });
 
   it("shows a conductor's limit beside the machines", async () => {

@@ -93,7 +93,7 @@ describe.each([
   it('ends with the command that explain prints, and returns with --undo', async () => {
     const before = await explain();
     expect(before).toContain(verdict);
-    const [, command = ''] = /to accept the version anyway, run kubectl inplace (.+)/.exec(before) ?? [];
+    const [, command = ''] = /run kubectl inplace (set-aside .+)/.exec(before) ?? [];
 
     expect(await run(command)).toEqual(printed('set aside as accepted'));
     const after = await explain();

@@ -91,7 +91,7 @@ describe.each(['f2acea1'])('a rollout that the conductor of %s left stopped by o
     const interrupt = new AbortController();
     let waiting: string | undefined;
     const write = (line: string): void => {
-      if (!line.includes('waiting:')) return;
+      if (!/(waiting|stopped):/.test(line)) return;
       waiting = line;
       interrupt.abort();
     };
@@ -107,7 +107,7 @@ describe.each(['f2acea1'])('a rollout that the conductor of %s left stopped by o
 
   it('stays stopped although the other pod is ready, and finishes once a new pod runs on the canary', async () => {
     await open(release, 'failed-pods');
-    for (const time of ['12:20', '12:40', '14:00']) expect(await rollOnce(time)).toContain('default/web failed');
+    for (const time of ['12:20', '12:40', '14:00']) expect(await rollOnce(time)).toMatch(/stopped: .*default\/web has failed/);
     expect(shoot.selections).toEqual([]);
 
     shoot.cluster.store.put(resources.pods, webPod('web-new', 'a', '14:05'));

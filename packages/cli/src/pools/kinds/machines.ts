@@ -148,6 +148,7 @@ const recordedReasons = [
   'SET_ASIDE',
   'SOAKING',
   'CANARY_UNHEALTHY',
+  'PODS_NOT_STARTING',
   'PODS_NOT_READY',
   'CHECK_PENDING',
   'HOOK_DUE',

@@ -31,7 +31,7 @@ it.each(cases)('$title: $way ends $code', async ({ code, finding, before, policy
   const explained = await world.inplace(`explain ${drained}`);
   expect(status).toContain(`${code}: ${drained}`);
   // The notes of `explain` repeat drain-check, and must not stand in for the node's own reason.
-  const reason = explained.split('\n').find((line) => line.startsWith(`  ${code}: `)) ?? explained;
+  const reason = explained.split(/\n(?! {4}- )/).find((line) => line.startsWith(`  ${code}: `)) ?? explained;
   expect(reason).toMatch(new RegExp(`^ {2}${code}: `));
   const found = checked?.split('\n\n').find((block) => block.includes(`${finding}: `)) ?? checked;
   if (found !== undefined) expect(found).toContain(`${finding}: `);
