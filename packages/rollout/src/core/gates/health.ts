@@ -6,6 +6,7 @@ import { isFailing } from '../observe/failed-workloads.js';
 import { illnessBlocker } from '../observe/illness.js';
 import type { Observation } from '../observation.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
+import { runningTrial } from '../proof/state.js';
 import { objections } from '../proof/trial.js';
 import type { Finding } from '../observe/witnesses.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -46,7 +47,10 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
 /** Pods have moved to an updated node and failed there, or the node has failed during a trial. A drain would send more pods. */
 export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
   const found = objections(seen.progress, seen).find(({ stage }) => stage === 'failed');
-  return found && blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
+  if (found !== undefined) return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
+  // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside or are with another pool by now.
+  const hasTrialFailed = runningTrial(seen.progress)?.hasFailed === true;
+  return hasTrialFailed ? blocked('NODE_WORSE', 'pods were scheduled on an updated node, and none was seen to start') : undefined;
 }
 
 /** Any trouble, and also a starting pod whose workload a drain has left short. A node that keeps its slot is waited for by that. */
