@@ -182,6 +182,20 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return isPaused ? reasons.paused : isRepair ? undefined : awaited;
   }
 
+  /** Whether another pool judges the node in our place. */
+  function isLent(node: string): boolean {
+    const use = useOf(node);
+    // The other pool may have its slot only because we call the node unhealthy, so we say so until the node is claimed.
+    if (use === 'granted' && own(ill, node) !== undefined) return false;
+    return isSuspected(node) || isOutOfService(use);
+  }
+
+  function isUnavailableElsewhere(node: string): boolean {
+    // While we have unhealthy nodes, only their fixes start, and those do not wait for the unhealthy nodes of other pools.
+    if (Object.keys(ill).length > 0 && sharing?.awaitsFixElsewhere(node) === true) return false;
+    return isOutOfService(useOf(node));
+  }
+
   function asReported(each: NodeFacts): NodeFacts {
     const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
@@ -199,8 +213,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return {
       ...each,
       isOnRequest: requested.isOnRequest,
-      ...(isSuspected(each.name) && { isLent: true }),
-      ...(isOutOfService(useOf(each.name)) && { isLent: true, isAvailable: false, isWorking: false }),
+      ...(isLent(each.name) && { isLent: true }),
+      ...(isUnavailableElsewhere(each.name) && { isAvailable: false, isWorking: false }),
       target: (isClaimed && !isWithheld) || (isKnown && mayRetarget) ? (requested.target ?? target) : undefined,
       needsNoUpdate: answer === 'up-to-date' && !requests.valid.has(each.name),
       wasOnlyDrained: wasOnlyDrained(each.marks),

@@ -7,9 +7,11 @@ import { poolView } from '@gardener-inplace/node-state/agent';
 import { decodeNode, poolNamedIn, readMarks, stagingOf } from '@gardener-inplace/node-state/internal';
 import { verdictsAmong } from '../../core/observe/failed-workloads.js';
 import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
+import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, isReady, lazy, listed, memoized, nameOf, own } from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
+import { firstOf } from '../../core/gate.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitOfPolicy } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
@@ -67,6 +69,9 @@ type Use = keyof typeof uses;
 
 export const isOutOfService = (use: Use | undefined): boolean => use !== undefined && use !== 'suspect' && use !== 'canary';
 
+const isInService = (node: Node | undefined): boolean =>
+  node !== undefined && isReady(node) && node.spec?.unschedulable !== true && startingTaint(node) === undefined;
+
 function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
   const [name, record, all] = [nameOf(pool), recordOf(pool), [...nodes.values()]];
   const { tracked = [], ill = {}, canaries = [], failedWorkloads } = { ...record?.memory, ...record?.progress };
@@ -81,7 +86,13 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   for (const each of unsettled) used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
   // A verdict keeps its pool stopped wherever the node is, so the pool need not keep the node.
   const suspects = verdicts.flatMap((each) => each.nodes);
-  for (const each of Object.keys(ill)) used.set(each, suspects.includes(each) && !isOutOfService(used.get(each)) ? 'suspect' : 'ill');
+  // That also holds for a canary, whose track is `unhealthy` because of its failing pods.
+  const isFailingCanary = (node: string): boolean =>
+    isInService(nodes.get(node)) && tracked.some((each) => each.name === node && each.state === 'unhealthy');
+  for (const each of Object.keys(ill)) {
+    const isReleased = !isOutOfService(used.get(each)) || isFailingCanary(each);
+    used.set(each, suspects.includes(each) && isReleased ? 'suspect' : 'ill');
+  }
   const slots = slotsOf(record, (each) => nodes.get(each), []);
   for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) used.set(each, 'granted');
   for (const [each, node] of members) {
@@ -136,8 +147,9 @@ export function sharingOf(
   const overlapping = others.filter((other) => selected.some((node) => selectsNode(other, node)));
   if (overlapping.length === 0) return undefined;
   const byName = new Map(nodes.map((node) => [nameOf(node), node]));
+  const self = readPool(pool, byName, now);
   // A pool that has no node in common with this one may still use up the limit of a rival.
-  const [self, everyone] = [readPool(pool, byName, now), others.map((each) => readPool(each, byName, now))];
+  const everyone = others.map((each) => readPool(each, byName, now));
   const rivals = everyone.filter((_, at) => overlapping.includes(others[at]!));
   const rivalsOn = (name: string): readonly Sharer[] => rivals.filter(({ members }) => members.has(name));
   const hasSlot = (name: string): boolean => ['granted', 'claimed', 'failed'].includes(self.used.get(name) ?? '');
@@ -168,14 +180,22 @@ export function sharingOf(
       ),
     );
 
-  /** The limit of a pool that is complete, or may start no node, binds no other: it says how fast that pool's own updates may go. */
-  function limitsFor(among: readonly Sharer[]) {
+  /** Whether another pool holds the node only because it is unhealthy. It still runs pods. */
+  const awaitsFixElsewhere = (name: string): boolean => holderOf(name)?.use === 'ill' && isInService(byName.get(name));
+
+  /**
+   * The limit of a pool that is complete, or may start no node, binds no other: it says how fast that pool's own updates may go.
+   *
+   * @param counts whether a node that is unavailable counts against the limits
+   */
+  function limitsFor(among: readonly Sharer[], counts: (name: string) => boolean) {
     return [self, ...rivals.filter(({ isComplete, limit }) => !isComplete && limit > 0)].map((of) => {
-      const [taken, down] = [awayUnder(among, of), of === self ? [] : of.down()];
+      const taken = new Map([...awayUnder(among, of)].filter(([name]) => counts(name)));
+      const down = of === self ? [] : of.down();
       const base = [...taken.keys(), ...down.filter((name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name))];
       return (name: string, away: readonly string[]): Hindrance | undefined => {
         if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) return undefined;
-        const names = [...new Set([...base, ...away.filter((each) => of === self || of.members.has(each))])].sort();
+        const names = [...new Set([...base, ...away.filter(counts).filter((each) => of === self || of.members.has(each))])].sort();
         const perLabel = labelLimitBlocker(of.policy, byName.get(name)!, new Map(names.map((each) => [each, byName.get(each)])));
         if (names.length < of.limit && perLabel === undefined) return undefined;
         const pools = names.map((each) => taken.get(each) ?? (hasSlot(each) || !of.down().includes(each) ? self : undefined));
@@ -195,26 +215,31 @@ export function sharingOf(
     [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every((use) => !isOutOfService(use));
   const ahead = rivals.filter((each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true);
 
+  /**
+   * The gate is asked before a slot is stored, and again before its node is claimed. So no exception for a node may depend on its use,
+   * which the slot itself changes: the slot would be granted and withdrawn without end.
+   */
   function gateAmong(among: readonly Sharer[]) {
-    const limits = limitsFor(among);
+    const limits = limitsFor(among, () => true);
+    // If unhealthy nodes counted against each other's fixes, they could use up a limit for good.
+    const limitsOfFix = lazy(() => limitsFor(among, (name) => !awaitsFixElsewhere(name)));
     const ill = among.flatMap((by) => by.ill.flatMap((name) => (self.members.has(name) && !self.setAside.has(name) ? { name, by } : [])));
     return (name: string, away: readonly string[]): Hindrance | undefined => {
       const { pool: by, use } = holderOf(name, among) ?? {};
       if (by !== undefined && use !== 'suspect') return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
       const chosen = rivalsOn(name).find((each) => each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor]);
       if (self.isManual && chosen !== undefined) return waitFor(`${name} is selected for pool ${chosen.name}`);
-      // Only another update helps a node that is unwell.
-      if (['ill', 'unwell'].includes(self.used.get(name) ?? '') || ill.some((each) => each.name === name)) return undefined;
+      // Only another update helps an unhealthy node, so no stop holds it back. If it is out of service already, no limit does either.
+      const isUnhealthy = self.ill.includes(name) || ill.some((each) => each.name === name);
+      if (isUnhealthy) return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
       // All that a stopped pool starts is its own fix.
       const stopsUs = (other: Sharer): boolean => other.stoppedBy === undefined || self.stoppedBy === undefined;
       const stopped = rivalsOn(name).find((each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name));
       if (stopped !== undefined) return waitForVerdict(stopped);
       const first = ill.find((each) => !self.ill.includes(each.name) && stopsUs(each.by));
       if (first !== undefined) return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
-      for (const limit of limits) {
-        const found = limit(name, away);
-        if (found !== undefined) return found;
-      }
+      const byLimit = firstOf(limits, name, away);
+      if (byLimit !== undefined) return byLimit;
       // The next drain may be the canaries' trial, which needs them in service.
       const lent = hasSlot(name) ? undefined : self.untried.find((each) => awayUnder(among, self).has(each));
       if (lent !== undefined) return waitFor(`its canary ${lent} is with another pool`, comesBack(holderOf(lent, among)?.use));
@@ -233,10 +258,24 @@ export function sharingOf(
     used: new Map([...each.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
   });
   const inTie = lazy(() => gateAmong(everyone.map((each) => (each.name > self.name ? yielding(each) : each))));
+
+  /** Whether the node is unavailable only because of a slot that its pool has to withdraw. */
+  function isYielded(name: string): boolean {
+    const holder = holderOf(name);
+    return holder?.use === 'granted' && holder.pool.name > self.name && !hasSlot(name) && isInService(byName.get(name));
+  }
+
+  function gate(name: string, away: readonly string[]): Hindrance | undefined {
+    if (self.used.get(name) !== 'granted') return hindranceOf(name, away);
+    const stillAway = away.filter((each) => !isYielded(each));
+    return inTie()(name, stillAway);
+  }
+
   return {
     rivalsOn,
     hindranceOf,
-    gate: (name: string, away: readonly string[]) => (self.used.get(name) === 'granted' ? inTie() : hindranceOf)(name, away),
+    awaitsFixElsewhere,
+    gate,
     /** A slot of our own lasts until the other pool has claimed the node. */
     useOf(name: string): Use | undefined {
       const use = holderOf(name)?.use;

@@ -1,23 +1,25 @@
-// Pools that share nodes, while an application stops one of them or both.
+// Pools that share nodes, while an application or a degraded node stops one of them or both.
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { setAsideWrite } from '../../../src/index.js';
 import type { InPlacePoolSnapshot } from '../../../src/nodes.js';
-import { app, crashing } from '../../core/health/workloads.js';
+import { app, crashing, pulling } from '../../core/health/workloads.js';
 import { complete } from './in-place-pools.js';
-import { Shared } from './shared-nodes.js';
+import { Shared, type Spec } from './shared-nodes.js';
 
 /** Each application has a pod outside the pools, and one on its node whenever that is in service. */
 class WithApplications extends Shared {
   places: Readonly<Record<string, string>> = {};
   /** The applications that crash on their nodes. */
   readonly broken = new Set<string>();
+  /** Pods that stay as they are, whatever happens to their node. */
+  otherPods: readonly Pod[] = [];
 
   override snapshot(name?: string): InPlacePoolSnapshot {
     const pods = Object.entries(this.places ?? {}).flatMap(([each, node]): readonly Pod[] =>
       this.away().includes(node) ? [] : [app(each, node, this.broken.has(each) ? crashing : undefined)],
     );
-    return { ...super.snapshot(name), pods };
+    return { ...super.snapshot(name), pods: [...pods, ...(this.otherPods ?? [])] };
   }
 
   setAside(pool: string, name: string, as: 'repair' | 'accepted'): this {
@@ -45,11 +47,13 @@ class WithApplications extends Shared {
   }
 }
 
-function resting(): WithApplications {
-  const cluster = new WithApplications('abcd', { os: { paused: true }, boot: { paused: true } });
+function resting(os: Spec = {}, boot: Spec = {}): WithApplications {
+  const cluster = new WithApplications('abcd', { os: { ...os, paused: true }, boot: { ...boot, paused: true } });
   cluster.needs.clear();
   return cluster.apply({ paused: false }, 'os').apply({ paused: false }, 'boot').answer().settle();
 }
+
+const withCanary = (maxUnavailable: number): Spec => ({ policy: { canary: 1, soak: '1h', maxUnavailable } });
 
 describe('while an application stops one pool', () => {
   const stopped = (): WithApplications => resting().updateWith('os', 'a', 'web').crash('web');
@@ -80,6 +84,30 @@ describe('while an application stops one pool', () => {
     expect([cluster.away(), cluster.need('os/a').settle().inPhase('Ready')]).toEqual(['', 'a']);
   });
 
+  it("an unhealthy canary takes the other pool's update too", () => {
+    const cluster = resting(withCanary(1)).need('os/a', 'os/b').updateWith('os', 'a', 'web').crash('web');
+    expect(cluster.need('boot/a').settle().inPhase('Ready')).toBe('a');
+  });
+
+  it("the other pool's updates of the unhealthy nodes stay within the limit of the stopped pool", () => {
+    const cluster = resting({}, { policy: { maxUnavailable: 3 } });
+    cluster.updateWith('os', 'a', 'web').updateWith('os', 'b', 'api').crash('web', 'api');
+    expect(cluster.need('boot/a', 'boot/b').settle().away()).toBe('a');
+  });
+
+  it('the other pool gives back a node whose trial it can no longer judge, so that the fix has a slot', () => {
+    const cluster = resting(withCanary(1), withCanary(1));
+    cluster.places = { web: 'b' };
+    cluster.need('os/a', 'os/c').settle().run('a').settle().need('boot/b').settle();
+    const pod = app('web', 'a', pulling);
+    const metadata = { ...pod.metadata, creationTimestamp: cluster.now() };
+    cluster.otherPods = [app('web', 'd'), { ...pod, metadata }];
+    expect(cluster.settle().inPhase('Draining')).toBe('b');
+    cluster.otherPods = [app('web', 'd'), { ...app('web', 'a', crashing), metadata }];
+    cluster.settle().settle(5).settle(10).apply({ target: 'fixed' }, 'os').need('os/a').settle();
+    expect([cluster.away(), cluster.claimOn('a')]).toEqual(['a', 'os']);
+  });
+
   it('an update that is no fix reaches no further node', () => {
     const cluster = stopped().need('boot/a', 'boot/b');
     cluster.roll();
@@ -104,6 +132,44 @@ describe('two stopped pools', () => {
     expect(cluster.settle().inPhase('Ready')).toBe(node);
     cluster.broken.clear();
     cluster.need('os/a', 'boot/b', 'os/c', 'boot/d').roll();
+    expect([cluster.needs.size, cluster.states()]).toEqual([0, [complete, complete]]);
+  });
+});
+
+describe('two pools whose canaries have lost their GPUs', () => {
+  const gpus = (count: number) => ({ status: { allocatable: { 'nvidia.com/gpu': String(count) } } });
+
+  /** The loss shows only after both canaries are back, so a limit of 1 has not prevented it. */
+  function bothDegraded(limit: number): WithApplications {
+    const cluster = resting(withCanary(limit), withCanary(limit));
+    for (const node of 'abcd') cluster.patch(node, gpus(8));
+    cluster.need('os/a', 'os/c').settle().run('a').settle();
+    cluster.need('boot/b', 'boot/d').settle().run('b').settle();
+    return cluster.patch('a', gpus(0)).patch('b', gpus(0)).settle().settle(60);
+  }
+
+  it.each([
+    ['os', 'a', 1],
+    ['os', 'a', 2],
+    ['boot', 'b', 2],
+    ['boot', 'b', 3],
+  ])('let %s alone fix its node %s with maxUnavailable %i, and then both need manual action', (pool, node, limit) => {
+    const cluster = bothDegraded(limit).apply({ target: 'fixed' }, pool).need(`${pool}/${node}`);
+    expect(cluster.settle().inPhase('Ready')).toBe(node);
+    cluster.run(node, gpus(8)).settle().settle(70).settle(70);
+    expect([cluster.away(), ...cluster.states()]).toEqual([
+      '',
+      expect.stringMatching('Blocked=True'),
+      expect.stringMatching('Blocked=True'),
+    ]);
+  });
+
+  it.each([1, 2, 3])('finish within maxUnavailable %i once both have a fix', (limit) => {
+    const cluster = bothDegraded(limit).apply({ target: 'fixed' }, 'os').apply({ target: 'fixed' }, 'boot').need('os/a', 'boot/b');
+    for (let step = 0; step < 10; step += 1) {
+      expect(cluster.settle(20).away().length).toBeLessThanOrEqual(limit);
+      for (const node of cluster.inPhase('Ready')) cluster.run(node, gpus(8)).settle();
+    }
     expect([cluster.needs.size, cluster.states()]).toEqual([0, [complete, complete]]);
   });
 });
