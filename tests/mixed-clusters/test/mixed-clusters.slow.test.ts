@@ -61,6 +61,7 @@ describe('between them, the fixed seeds', () => {
       'no node is updated after a verdict',
       'no person is called without a reason',
       'no pod is deleted',
+      'no writes go round in a circle',
       'the rollout finishes once a person accepts',
       'the rollout finishes once a person fixes',
       'the rollout finishes once a person repairs',

@@ -66,6 +66,7 @@ describe('between them, the fixed seeds', () => {
       'an outage that is over excuses nothing',
       'no node is updated after a verdict',
       'no pod is deleted',
+      'no writes go round in a circle',
       'the rollout finishes after a fix',
       'the way back deletes no pod that works',
     ]);

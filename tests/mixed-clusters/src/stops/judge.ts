@@ -1,5 +1,6 @@
 // Checks that a stop lasts until its reason is gone, and that the pool takes down no pod that works. It never reads the pool's record.
 import type { PoolStatus } from '@gardener-inplace/rollout';
+import { noCircle } from '../world/circles.js';
 import type { ModelPod } from '../world/world.js';
 import { type Setting, Suspicion, type Verdict } from './verdict.js';
 
@@ -42,6 +43,8 @@ export class StopJudge {
 
   /** Right after the pool has acted. */
   watch(status: PoolStatus): void {
+    const circle = this.setting.world.circles.found;
+    this.hold(noCircle, circle === undefined, circle);
     this.watchWayBack(status);
     if (this.verdict?.follow() === false) this.verdict = undefined;
     if (this.verdict !== undefined) return this.watchStop(this.verdict, status);

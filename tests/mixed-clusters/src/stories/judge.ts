@@ -1,4 +1,5 @@
 // Checks the promises about versions against what happens in the world. It reads the pool's status, and never its record.
+import { noCircle } from '../world/circles.js';
 import type { ModelPod, World } from '../world/world.js';
 import { hasIllNode, hasShopRunLong, orderedNodes, verdictAfter, victims } from './harm.js';
 import { firstTarget } from './hosts.js';
@@ -54,6 +55,7 @@ export class Judge {
   watch(told: Told): void {
     this.hasCalled ||= told.call !== undefined;
     this.hold('no pod is deleted', this.world.killed.length === 0, this.world.killed.join(', '));
+    this.hold(noCircle, this.world.circles.found === undefined, this.world.circles.found);
     if (this.story.person === undefined) return this.watchGoodVersion(told);
     for (const [name, version] of this.world.versions) if (version === firstTarget) this.hadBadVersion.add(name);
     this.hasVersionRun ||= this.world.names.some(this.world.isUpdated);

@@ -78,6 +78,7 @@ class Performance {
       this.chronicle.observe(status);
       judge.watch(status);
       judge.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
+      if (world.circles.found !== undefined) return outcomeOf(judge, this.chronicle);
       const isOver = status.state === 'done' && !person.hasNodesToReturn && judge.verdict === undefined;
       if (isOver || world.minute >= this.deadline) return this.close(status);
       this.consultPerson(status);

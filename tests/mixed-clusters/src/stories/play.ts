@@ -40,6 +40,7 @@ export function play(story: Story): Outcome {
     told = { isComplete: status.state === 'done', call: status.needsPerson?.detail, blamed: status.blocker?.action?.workload };
     chronicle.observe(status);
     judge.watch(told);
+    if (world.circles.found !== undefined) return outcomeOf(judge, chronicle);
     if ((told.isComplete && !person?.hasNodesToReturn) || world.minute === lastMinute) break;
     person?.look(status);
   }

@@ -30,9 +30,8 @@ export function runAgents(world: World): void {
   for (const name of world.names.filter((each) => world.isCordoned(each) && !world.isDown(each))) {
     const { phase } = decodeNode(world.node(name));
     if (phase !== 'Ready' && phase !== 'Updating') continue;
-    const next = transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
-      now: world.time(),
-    });
+    const result = world.hasUpdateFailed(name) ? 'update-failed' : 'update-succeeded';
+    const next = transitionNode(world.node(name), phase === 'Ready' ? 'attempt-started' : result, { now: world.time() });
     if (next.ok && clientOf(world).send(next.patches) && phase === 'Ready') world.reboot(name);
   }
 }

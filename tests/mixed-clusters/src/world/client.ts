@@ -124,9 +124,18 @@ export function clientOf(world: World) {
     }
   }
 
+  function performAndNote(write: Write): boolean {
+    const { plural } = write.resource;
+    const { name } = write.object;
+    const isDone = perform(write);
+    const isStored = isDone && (write.verb === 'create' || write.verb === 'patch');
+    if (isStored) world.circles.noteWrite(`${plural}/${name}`, store.get(plural, name));
+    return isDone;
+  }
+
   return {
     /** Stops at the first write that fails. */
-    send: (writes: readonly Write[]): boolean => writes.every(perform),
+    send: (writes: readonly Write[]): boolean => writes.every(performAndNote),
     read: () => ({
       nodes: store.list<Node>('nodes'),
       pods: world.pods.map(cachedPod),

@@ -63,8 +63,15 @@ export const loop: Driver = (world) => ({
 
 /** Programs react to each other within seconds, so a minute has passes until nothing is written. */
 export function settle(world: World, pass: () => boolean): void {
+  world.circles.noteMinute();
   for (let count = 0; count < 50; count += 1) if (!pass()) return;
-  throw new Error(`the planner does not stop writing in minute ${world.minute}`);
+  world.circles.report('the planner does not stop writing');
+}
+
+/** Returns the pool with the status of a plan. Like the controller, it writes only a status that has changed. */
+export function withStatus(world: World, pool: InPlacePool, status: NonNullable<InPlacePool['status']>): InPlacePool {
+  if (JSON.stringify(status) !== JSON.stringify(pool.status)) world.circles.noteWrite(`inplacepools/${pool.metadata!.name!}`, status);
+  return { ...pool, status };
 }
 
 /** A decision may take two writes, so this asks until there is none. */
@@ -180,6 +187,7 @@ const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
         // Only the caller can tell which version a node has joined with.
         const options = world.joined.size > 0 ? { isUpdated } : {};
         plan = planNodes({ ...snapshot, steering }, { ...policy, maxUnavailable }, world.time(), options);
+        if (plan.record !== record) world.circles.noteWrite('the record', plan.record);
         return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.record !== record;
       });
       return plan!.isComplete;
@@ -231,7 +239,7 @@ const inPlacePool =
           if (orchestrationType === 'Manual') selectByHand(world, maxUnavailable);
           const record = pool.status?.record;
           plan = planInPlacePool(snapshot(), world.time());
-          pool = { ...pool, status: plan.status };
+          pool = withStatus(world, pool, plan.status);
           return plan.decisions.map(({ writes }) => send(writes)).includes(true) || plan.status.record !== record;
         });
         return plan!.isComplete;

@@ -7,7 +7,7 @@ import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import { reportKernel, runAgents } from './actors.js';
 import { hour } from './calendar.js';
 import { clientOf } from './client.js';
-import { decide, settle } from './drivers.js';
+import { decide, settle, withStatus } from './drivers.js';
 import type { World } from './world.js';
 
 export type Policy = NonNullable<InPlacePool['spec']['policy']>;
@@ -31,6 +31,8 @@ export function mostUrgent(plans: readonly Plan[]): PoolStatus {
 }
 
 export class InPlacePools {
+  /** All pools plan before the first one writes, as with two leaders or a cache that lags. */
+  arePlansConcurrent = false;
   private readonly world: World;
   private readonly pools: Map<string, InPlacePool>;
   private readonly asks: Asks;
@@ -74,7 +76,13 @@ export class InPlacePools {
     }
     settle(world, () => {
       runAgents(world);
-      return names.map((pool) => this.reconcile(pool, plans)).includes(true);
+      const earlyPlans = this.arePlansConcurrent ? names.map((pool) => this.plan(pool)) : [];
+      const haveWritten = names.map((pool, index) => {
+        const plan = earlyPlans[index] ?? this.plan(pool);
+        plans.set(pool, plan);
+        return this.carryOut(pool, plan);
+      });
+      return haveWritten.includes(true);
     });
     return [...plans.values()];
   }
@@ -83,12 +91,14 @@ export class InPlacePools {
     return { ...this.client.read(), pool: this.pools.get(pool)!, pools: [...this.pools.values()], review: { errors: [], refusals: {} } };
   }
 
+  private plan(pool: string): Plan {
+    return planInPlacePool(this.snapshotOf(pool), this.world.time());
+  }
+
   /** Returns whether anything was written. */
-  private reconcile(name: string, plans: Map<string, Plan>): boolean {
+  private carryOut(name: string, plan: Plan): boolean {
     const pool = this.pools.get(name)!;
-    const plan = planInPlacePool(this.snapshotOf(name), this.world.time());
-    plans.set(name, plan);
-    this.pools.set(name, { ...pool, status: plan.status });
+    this.pools.set(name, withStatus(this.world, pool, plan.status));
     return plan.decisions.map(({ writes }) => this.client.send(writes)).includes(true) || plan.status.record !== pool.status?.record;
   }
 

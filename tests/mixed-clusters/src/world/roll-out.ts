@@ -21,7 +21,9 @@ export function rollOut(world: World, driver: Driver, limit: number, maxUnavaila
       if (state !== last) [last, changedAt] = [state, world.minute];
       if (world.minute > changedAt + 1 && world.minute % quietMinutes !== 0) continue;
     }
-    if (act() && world.names.every((name) => world.isUpdated(name) && !world.isCordoned(name))) return world.minute;
+    const isComplete = act();
+    if (world.circles.found !== undefined) throw new Error(`minute ${world.minute}: ${world.circles.found}`);
+    if (isComplete && world.names.every((name) => world.isUpdated(name) && !world.isCordoned(name))) return world.minute;
   }
   return Infinity;
 }

@@ -1,6 +1,7 @@
 // A cluster in memory that advances by the minute: eviction API, disruption controller, scheduler and kubelets.
 import type { Node } from '@gardener-inplace/api';
 import { type EvictionOutcome, evictionOutcomeOf, KubeError } from '@gardener-inplace/kube-runtime';
+import { Circles } from './circles.js';
 import { Store } from './store.js';
 
 export interface PodTemplate {
@@ -73,7 +74,10 @@ export class World {
   /** How many large pods fit on a node. */
   room = Infinity;
   rebootMinutes = (_name: string): number => 8;
+  /** Whether an agent reports a failure after the reboot. */
+  hasUpdateFailed = (_name: string): boolean => false;
   readonly store = new Store();
+  readonly circles = new Circles();
   names: readonly string[];
   /** The version that a reboot installs. All nodes begin with 1. */
   target = 2;
@@ -183,6 +187,7 @@ export class World {
     this.versions.set(name, this.target);
     this.spared.delete(name);
     this.updates.push({ node: name, version: this.target, minute: this.minute });
+    this.circles.noteProgress();
     this.bootsAt.set(name, this.minute + this.rebootMinutes(name));
     this.setCondition(name, 'Ready', 'Unknown', 'NodeStatusUnknown');
   }

@@ -2,6 +2,7 @@
 import { livePods } from '../stories/workloads.js';
 import type { World } from '../world/world.js';
 import { day, week } from '../world/calendar.js';
+import { noCircle } from '../world/circles.js';
 import type { Plan } from '../world/in-place-pools.js';
 import type { Hosts } from './hosts.js';
 
@@ -39,6 +40,7 @@ export class YearJudge {
     const { world } = this;
     this.followWaits();
     if (world.killed.length > 0) this.breach('no pod is deleted', world.killed.join());
+    if (world.circles.found !== undefined) this.breach(noCircle, world.circles.found);
     for (const { record = '' } of plans.map(({ status }) => status))
       if (record.length > longestAllowedRecord) this.breach('the record does not grow', record);
     for (const [app, blame] of this.blamed) this.followBlame(app, blame);
