@@ -11,7 +11,7 @@ export function remedyList(help: string): readonly string[] | undefined {
 }
 
 /** A line that ends with the help, or is followed by the help as a list. */
-export function withRemedies(line: string, help: string): readonly string[] {
+function withRemedies(line: string, help: string): readonly string[] {
   if (help === '') return [line];
   const list = remedyList(help);
   return list === undefined ? [`${line}; ${help}`] : [line, ...list.map((item) => `  ${item}`)];
