@@ -215,6 +215,11 @@ export const harmless: readonly Omit<Case, 'told'>[] = [
     after: "interface Pool { a: string; b: number; c?: 1 }\nexport declare function f(part: Pick<Pool, 'a'> | Pick<Pool, 'b'>): void;",
   },
   {
+    title: 'the members of a union differ only inside a field',
+    before: 'export declare function f(profile: { spec?: { regions: string } } | { spec?: { parent: string } }): void;',
+    after: 'export declare function f(profile: { spec?: { regions: string } } | { spec?: { parent: string } }, b?: 1): void;',
+  },
+  {
     title: 'a parameter is new beside a Date or an object with the keys of one',
     before: 'export declare function f(time: Date | { [Key in keyof Date]: {} }): void;',
     after: 'export declare function f(time: Date | { [Key in keyof Date]: {} }, b?: 1): void;',

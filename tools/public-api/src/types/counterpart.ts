@@ -19,9 +19,12 @@ export function chooseCounterpart({ checker, packageOf }: Trees, type: Type, can
   if (alike.length < 2) return alike[0];
   const name = nameOf(type);
   const named = alike.filter((candidate) => name !== undefined && nameOf(candidate) === name);
+  // Two uses of one generic type, such as `Pick`, have the same name.
+  const withSameKeys = [...named, ...alike].filter((candidate) => keysOf(checker, candidate) === keysOf(checker, type));
   return (
-    // Two uses of one generic type, such as `Pick`, have the same name.
-    [...named, ...alike].find((candidate) => keysOf(checker, candidate) === keysOf(checker, type)) ??
+    // Kubernetes objects have the same keys, and differ only inside `spec`.
+    withSameKeys.find((candidate) => innerKeysOf(checker, candidate) === innerKeysOf(checker, type)) ??
+    withSameKeys[0] ??
     named[0] ??
     alike.find((candidate) => checker.isTypeAssignableTo(type, candidate)) ??
     alike.find((candidate) => checker.isTypeAssignableTo(candidate, type)) ??
@@ -42,6 +45,17 @@ const keysOf = (checker: Checker, type: Type): string =>
       .map(({ name }) => name)
       .sort(),
   ].join();
+
+/** The keys of the objects in the type's fields. */
+function innerKeysOf(checker: Checker, type: Type): string {
+  const properties = checker.getPropertiesOfType(type);
+  if (properties.length === 0) return '';
+  const objects = checker
+    .getTypeOfSymbol(properties)
+    .flatMap((field) => (field === undefined ? [] : alternativesOf(field).filter(isObject)));
+  const keys = objects.map((object) => keysOf(checker, object));
+  return keys.sort().join(' ');
+}
 
 const shared = (checker: Checker, type: Type, candidate: Type): number => {
   const names = new Set(checker.getPropertiesOfType(candidate).map(({ escapedName }) => escapedName));
