@@ -1,12 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import { Caller, url } from '../core/calls/caller.js';
+import { exited } from '../core/health/rollouts.js';
 import { app, becomes, crashing, finishes, land, pulling } from '../core/health/workloads.js';
 import { Conducted } from './gardener-pools.js';
 import { kinds } from './kinds.js';
 import { stops } from './stops.js';
 import { isAffected } from './story.js';
-import { first, fourth, type Rollout, second, third } from './world.js';
+import { first, fourth, notReady, type Rollout, second, third, unready } from './world.js';
 
 function describeReport(pool: Rollout): string {
   const { nodes, poolStatus } = pool.report();
@@ -55,6 +56,22 @@ describe('once a failing workload needs manual action, a conductor', () => {
     expect(hasStopped(pool)).toBe(false);
     becomes(pool, app('web', first, crashing));
     expect(hasStopped(pool)).toBe(true);
+  });
+
+  it('waits for ten minutes after the last crash of a pod that was repaired in place', () => {
+    const pool = withFailingWorkload().run(40);
+    becomes(pool, app('web', first, { ...unready, containerStatuses: [{ ready: false, ...exited(1, pool.time()) }] }));
+    expect([hasStopped(pool.run(8)), hasStopped(pool.run(4))]).toEqual([false, true]);
+  });
+
+  it.each<[string, (pool: Rollout) => unknown, RegExp]>([
+    ['the window', (pool) => (pool.policy = { window: '22:00-23:00', timeZone: 'UTC' }), /^the fix waits, because .*window/],
+    ['an unavailable node', (pool) => pool.change(fourth, notReady), /^the fix waits until the unavailable nodes/],
+  ])('keeps waiting while the fix waits for %s, and says so', (_, obstruct, help) => {
+    const pool = withFailingWorkload().run(16);
+    obstruct(pool);
+    pool.newVersion().run(20);
+    expect([hasStopped(pool), pool.report().poolStatus.needsPerson?.help]).toEqual([false, expect.stringMatching(help)]);
   });
 
   it('does not wait for a pod that never starts', () => {

@@ -136,6 +136,20 @@ export const stops: readonly Stop[] = [
     remedy: (pool) => pool.change(first, { status: { conditions: [{ type: 'Ready', status: 'True' }] } }),
   },
   {
+    title: 'the Node of a healthy canary is deleted during its soak',
+    policy: withCanary,
+    steps: [
+      [(pool) => pool.update(first), 'DONE SOAKING SOAKING SOAKING', 'waits'],
+      [
+        (pool) => pool.removeNode(first),
+        'NODE_LOST CANARY_UNHEALTHY CANARY_UNHEALTHY CANARY_UNHEALTHY',
+        'waits',
+        { deletedCanary: 'UPDATING CANARY_UPDATING CANARY_UPDATING' },
+      ],
+    ],
+    remedy: (pool) => pool.remove(first).setAside(first, { as: 'gone' }),
+  },
+  {
     title: 'an application crashes on the canary',
     policy: withCanary,
     steps: [

@@ -2,8 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { type Blocker, needsPerson } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
-import { isFailing } from '../observe/failed-workloads.js';
-import { symptomOf } from '../observe/pods.js';
+import { crashedWithin, longestBackoff, type Symptom, symptomOf } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { Recovery } from '../outcome.js';
 import { dueRetrial } from '../proof/trial.js';
@@ -20,12 +19,21 @@ export const findRecovery = (observation: Observation): Recovery => ({
 /** Whether the workload runs on an updated node, or is starting on one and fails on none. */
 function isRecovering({ context, updated }: Observation, workload: FailedWorkload): boolean {
   if (workload.wellSince !== undefined) return true;
-  const belongsToWorkload = (pod: Pod): boolean => isPodOf(workload, pod);
-  const problems = updated.flatMap(({ name, node }) => {
-    const pods = context.podsOn(name).filter(belongsToWorkload);
-    return pods.flatMap((pod) => symptomOf(pod, context.time, node) ?? []);
+  const { podsOn, time } = context;
+  const unready = updated.flatMap(({ name, node }) => {
+    const pods = podsOn(name).filter((pod) => isPodOf(workload, pod));
+    return pods.flatMap((pod) => {
+      const problem = symptomOf(pod, time, node);
+      return problem === undefined ? [] : { pod, problem };
+    });
   });
-  return problems.length > 0 && !problems.some(isFailing);
+  return unready.length > 0 && unready.every(({ pod, problem }) => isStarting(pod, problem, time));
+}
+
+/** After a repair in place, a pod that has been unready for long runs again, and needs some minutes to become ready. */
+function isStarting(pod: Pod, problem: Symptom, time: number): boolean {
+  if (problem.hasError) return false;
+  return problem.stage !== 'failed' || crashedWithin(pod, longestBackoff, time);
 }
 
 /** A closed window or a soak ends by itself. A failure that the user is asked to accept does not. */

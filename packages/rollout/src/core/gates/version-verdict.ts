@@ -4,7 +4,7 @@ import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, own } from '../../objects/helpers.js';
 import { minute, shownTime, timeOf, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
-import type { RolloutNode } from '../node.js';
+import { automatic, type RolloutNode } from '../node.js';
 import { hasRecoveredThere, isFailing } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
@@ -15,7 +15,9 @@ import { isPodOf, titleOf } from '../observe/workload-names.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { Call } from '../record/calls.js';
+import { isLeftOut } from '../record/set-aside.js';
 import { cannotNoticeFix, otherHostAt, takesFix } from './fixes.js';
+import { windowClosed } from './policy.js';
 import { seeExplain, wayBackAdvice } from './way-back.js';
 
 const alarmMilliseconds = 10 * minute;
@@ -55,9 +57,29 @@ function remediesFor(seen: Observation, workload: FailedWorkload, failing: reado
     return [
       'roll learns of a fixed version only from a node that it has updated, and none is left',
       `first repair the application if ${workload.name} is at fault, or else give the Shoot a fixed version and wait until it is reconciled`,
-      'only then, to go on with the version that the Shoot has,',
+      `only then accept the failure, and undo that as soon as one node is updated, or ${workload.name} cannot stop another bad version`,
+      'to accept it,',
     ];
-  return [...nextSteps(seen, workload, failing), ...comingLapse(workload), ...comingHost(seen), 'to accept the version anyway,'];
+  return [
+    ...whyFixWaits(seen),
+    ...nextSteps(seen, workload, failing),
+    ...comingLapse(workload),
+    ...comingHost(seen),
+    'to accept the version anyway,',
+  ];
+}
+
+/** The reason of a node that is to take a fix is the stop itself, and would hide the window or the limit. */
+function whyFixWaits(seen: Observation): readonly string[] {
+  const { nodes, setAside, freeSlots } = seen.context;
+  const isDue = (member: RolloutNode): boolean => member.state === 'waiting' && !isLeftOut(setAside, member.name) && takesFix(seen, member);
+  const due = automatic(nodes).find(isDue);
+  if (due === undefined || nodes.some(({ state }) => state === 'updating')) return [];
+  const window = windowClosed(seen);
+  if (window !== undefined) return [`the fix waits, because ${window.cause}`];
+  return freeSlots === 0 && due.isWorking
+    ? ['the fix waits until the unavailable nodes that use up maxUnavailable are back in service']
+    : [];
 }
 
 const comingLapse = (workload: FailedWorkload): readonly string[] =>
@@ -89,7 +111,8 @@ function nextSteps(seen: Observation, workload: FailedWorkload, failing: readonl
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
-  if (wellSince !== undefined) return [`${wait} for a minute, so no action is needed if it keeps running`];
+  if (wellSince !== undefined)
+    return [`${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`];
   if (unattendedSince === undefined || isStarting) return [wait];
 
   const downgrade = context.statesTarget === true ? '; setting target back also helps, if apply can downgrade' : '';

@@ -1,7 +1,6 @@
 // What ordinary events do to a pool that an application has stopped.
 import type { Pod } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
-import type { PoolPolicy } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
 import { InPlace } from '../../stories/plain-pools.js';
 import { matrix, matrixWith } from '../../support/matrix.js';
@@ -218,7 +217,7 @@ describe.each<Kind>(['conductor', 'selecting conductor'])('under a %s', (kind) =
     const pool = withoutCanary();
     expect([pool.after(3 * week), blamed(pool)]).toEqual([1, 'apps/web']);
     expect(needOf(pool)?.help).toMatch(
-      /none is left; first .* give the Shoot a fixed version .*; only then, .* set apps\/web aside as accepted$/,
+      /none is left; first .* give the Shoot a fixed version .*; only then accept .* undo that as soon as one node is updated.* set apps\/web aside as accepted$/,
     );
     pool.policy = { ...pool.policy, maxUnavailable: 3 };
     pool.setAside('apps/web', { as: 'accepted' });
