@@ -3,7 +3,7 @@ import type { Blocker, ConductorNode, ConductorPlan, RolloutForecast } from '@ga
 import { timeText } from '@gardener-inplace/rollout/policy';
 import { type Advice, detailOf } from '../output/advice.js';
 import { table } from '../output/block.js';
-import { findFailure, shortCause } from '../output/failure.js';
+import { findFailure, isBeingResolved, shortCause } from '../output/failure.js';
 import { progressBar } from '../output/live-view.js';
 import { shorten } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
@@ -58,8 +58,11 @@ const ordinaryWaits = ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODE
 export function waitOf(plan: ConductorPlan, advice: Advice, endsAtStop: boolean): string | undefined {
   const { state, blocker, nodes, poolStatus } = plan;
   const failure = findFailure(poolStatus, (node) => nodes.find(({ name }) => name === node)?.blocker);
-  const stop = state === 'stopped' ? findCauseOfStop(plan) : failure;
-  if (stop !== undefined && endsAtStop) return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
+  const unresolved = failure !== undefined && isBeingResolved(poolStatus, failure) ? undefined : failure;
+  const stop = state === 'stopped' ? findCauseOfStop(plan) : unresolved;
+  // If `roll` keeps running although it needs manual action, the log has to say why.
+  const isBrief = endsAtStop && (state === 'stopped' || poolStatus.needsPerson === undefined);
+  if (stop !== undefined && isBrief) return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
   if (stop !== undefined) return `stopped: ${detailOf(stop, advice)}`;
   if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code))) return undefined;
   return `waiting: ${detailOf(blocker, advice)}`;

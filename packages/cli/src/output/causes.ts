@@ -20,41 +20,64 @@ function withRemedies(line: string, help: string): readonly string[] {
 /** It is easier to read a clause as short as "waiting for the node agent" again than to look for it. */
 const longestRepeatedClause = 40;
 
-/** The reason of a waiting node may be that of another node, with "canary" or "on NODE," in front. */
-function isRepetition(clause: string, earlier: string): boolean {
-  const areLong = Math.min(clause.length, earlier.length) > longestRepeatedClause;
-  return areLong && (clause.endsWith(earlier) || earlier.endsWith(clause));
-}
+/** The pool's blocker may be the reason of one of its nodes, with "canary" or "on NODE," in front. */
+const withoutPrefix = (text: string): string => text.replace(/^(?:canary|on \S+,) /, '');
 
-/** What a cause adds to those that were shown before. Empty if it adds nothing. */
-export function withoutRepetitions(cause: string, earlierCauses: readonly string[]): string {
-  if (earlierCauses.includes(cause)) return '';
-  // The cause of a pool quotes those of its nodes in parentheses.
-  const quoted = earlierCauses.filter(({ length }) => length > longestRepeatedClause);
-  const withoutQuotes = quoted.reduce((rest, each) => rest.replace(` (${each})`, ''), cause);
-  const earlier = earlierCauses.flatMap((each) => clausesOf(shorten(each)));
-  const isNew = (clause: string): boolean => !earlier.some((each) => isRepetition(clause, each));
-  return clausesOf(shorten(withoutQuotes)).filter(isNew).join('; ');
+/** The causes that an answer has shown. */
+export class ShownCauses {
+  /** The title under which each cause, and each of its longer clauses, was shown. */
+  private readonly titles = new Map<string, string>();
+
+  add(title: string, cause: string): void {
+    const longClauses = clausesOf(shorten(cause)).filter(({ length }) => length > longestRepeatedClause);
+    for (const text of [cause, ...longClauses].map(withoutPrefix)) if (!this.titles.has(text)) this.titles.set(text, title);
+  }
+
+  /** Where the cause, or else its main clause, was shown. */
+  findTitle(cause: string): string | undefined {
+    const [mainClause = cause] = clausesOf(shorten(cause));
+    return this.titles.get(withoutPrefix(cause)) ?? this.titles.get(withoutPrefix(mainClause));
+  }
+
+  /** What a blocker's cause adds. Empty if it adds nothing. */
+  findNews({ code, cause }: Pick<Blocker, 'code' | 'cause'>): string {
+    if (this.titles.has(withoutPrefix(cause))) return '';
+    // An agent's message is shown whole, even if a part of it is that of another node.
+    if (code === 'FAILED') return shorten(cause);
+    const isNew = (clause: string): boolean => !this.titles.has(withoutPrefix(clause));
+    return clausesOf(shorten(this.withoutQuote(cause)))
+      .filter(isNew)
+      .join('; ');
+  }
+
+  /** The cause of a pool may end with that of one of its nodes, in parentheses. */
+  private withoutQuote(cause: string): string {
+    const [, rest = cause, quote = ''] = /^([^(]*) \((.*)\)$/s.exec(cause) ?? [];
+    return quote.length > longestRepeatedClause && this.titles.has(quote) ? rest : cause;
+  }
 }
 
 /** Writes the reasons of one answer, and leaves out what an earlier one has said. */
 export class ReasonWriter {
-  private readonly causes: string[] = [];
+  private readonly shown = new ShownCauses();
   private readonly helps = new Set<string>();
 
   /**
    * @param title such as the code and its nodes
    * @param sentence the blocker's cause, followed by what to do
-   * @param ifRepeated follows the title if nothing else does
+   * @param refersBack whether a line without a new cause says where its cause is
    */
-  lines(title: string, { cause }: Pick<Blocker, 'cause'>, sentence: string, ifRepeated = ': same cause as above'): readonly string[] {
-    const newCause = withoutRepetitions(cause, this.causes);
-    const help = sentence.slice(`${cause}; `.length);
-    // Advice such as "check its kubelet" means other nodes in each line, unless it follows from the same cause.
-    const hasSameSubject = help.includes('kubectl ') || newCause !== shorten(cause);
+  lines(title: string, blocker: Pick<Blocker, 'code' | 'cause'>, sentence: string, refersBack = true): readonly string[] {
+    const news = this.shown.findNews(blocker);
+    const earlierTitle = this.shown.findTitle(blocker.cause);
+    const help = sentence.slice(`${blocker.cause}; `.length);
+    // Advice such as "check its kubelet" means other nodes in each line, unless it has a command or follows from the same cause.
+    const hasSameSubject = help.includes('kubectl ') || earlierTitle !== undefined;
     const newHelp = hasSameSubject && this.helps.has(help) ? '' : help;
-    this.causes.push(cause);
+    this.shown.add(title, blocker.cause);
     this.helps.add(help);
-    return withRemedies(newCause === '' ? title + ifRepeated : `${title}: ${newCause}`, newHelp);
+
+    const reference = refersBack && earlierTitle !== undefined && news === '' ? `same cause as ${earlierTitle}` : news;
+    return withRemedies(reference === '' ? title : `${title}: ${reference}`, newHelp);
   }
 }

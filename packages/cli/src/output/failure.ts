@@ -1,5 +1,6 @@
-// Whether a confirmed failure has stopped a rollout, and what to call that failure in a few words.
-import type { Blocker, PoolStatus } from '@gardener-inplace/rollout';
+// Whether a confirmed failure has stopped a rollout, and what to call that failure in a few words. A blocker has no fields for some of
+// this, so it is read from the planner's sentences. test/conductor/failing-workload.slow.test.ts holds the two together.
+import { type Blocker, blockerCodes, type PoolStatus } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { clausesOf } from './wrap.js';
 
@@ -17,10 +18,30 @@ export function findFailure(
   const unhealthy = nodes.filter(({ isIll }) => isIll === true);
   const reasons = unhealthy.flatMap(({ name }) => reasonOf(name) ?? []);
   const ofWorkload = [needsPerson, blocker, ...reasons].find(isAboutWorkload);
-  if (ofWorkload !== undefined || unhealthy.length === 0) return ofWorkload;
+  const [first] = unhealthy;
+  if (ofWorkload !== undefined || first === undefined) return ofWorkload;
   const namesUnhealthyNode = (each: Blocker | undefined): boolean =>
     unhealthy.some(({ name }) => each?.cause.split(/[ ,:]/).includes(name));
-  return [needsPerson, blocker, ...reasons].find(namesUnhealthyNode) ?? reasons[0] ?? blocker;
+  const cause = `${first.name} has been unhealthy since its update`;
+  const unexplained = { code: 'NODE_WORSE', cause, detail: cause, help: blockerCodes.NODE_WORSE.help };
+  return [needsPerson, blocker, ...reasons].find(namesUnhealthyNode) ?? unexplained;
+}
+
+/** In these phases a node is on its way to another version. */
+const phasesOfUpdate: readonly string[] = ['Selected', 'Draining', 'Ready', 'Updating'];
+
+/** Whether a fix is being installed or tried, and nothing fails meanwhile. */
+export function isBeingResolved({ nodes, blocker, needsPerson }: PoolStatus, { cause, action }: Blocker): boolean {
+  if (needsPerson !== undefined) return false;
+  if (action?.workload !== undefined) {
+    // The planner advises to wait only if the pool has a new version, or the workload has begun to run.
+    const isAdvisedToWait = action.intro?.startsWith('the other nodes wait until ') === true;
+    return isAdvisedToWait && problemIn(cause, action.workload) === 'has failed';
+  }
+  // Without a blocker, a node is about to start.
+  if (blocker === undefined) return true;
+  const unhealthy = nodes.filter(({ isIll }) => isIll === true);
+  return unhealthy.every(({ phase, reason }) => phasesOfUpdate.includes(phase) || reason === 'STARTING');
 }
 
 /**
@@ -36,7 +57,7 @@ export function shortCause({ code, cause, action }: Blocker): string {
     return cutShort(finding.replace(/, while .*/, ''));
   }
 
-  // A blocker has no field for the kind of the workload or for its problem, but its cause has both.
+  // The cause names the workload after its kind.
   const words = mainClause.split(' ');
   const kind = words[words.indexOf(action.workload) - 1] ?? 'workload';
   const place = action.node === undefined ? 'an updated node' : `updated node ${action.node}`;
@@ -46,7 +67,7 @@ export function shortCause({ code, cause, action }: Blocker): string {
 /** A cause may quote an agent's message, which can have any length. */
 const longestCause = 200;
 
-const cutShort = (text: string): string => (text.length <= longestCause ? text : `${text.slice(0, longestCause)}...`);
+export const cutShort = (text: string): string => (text.length <= longestCause ? text : `${text.slice(0, longestCause)}...`);
 
 function problemIn(cause: string, workload: string): string {
   if (cause.includes(`${workload} failed at `)) return 'has failed';

@@ -4,7 +4,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import { type Blocker, blockerCodes, type NodeReport, type PoolStatus } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
-import { findFailure, shortCause } from './failure.js';
+import { cutShort, findFailure, isBeingResolved, shortCause } from './failure.js';
 import { poolTitles, reasonOf } from './pool-report.js';
 import { displayName } from './reasons.js';
 import { isStuck } from './stuck-drains.js';
@@ -33,28 +33,54 @@ export function headlineBlocks(pools: readonly ReportedPool[]): readonly Block[]
 export const isStopped = (pool: ReportedPool): boolean => describePool(pool).state === 'stopped';
 
 function describePool(pool: ReportedPool): Headline {
-  const { state, blocker, needsPerson } = pool.report.poolStatus;
-  const isMoving = state === 'rolling';
-  const failure = findFailure(pool.report.poolStatus, (name) => reportOfNode(pool, name)?.blocker);
+  const { poolStatus } = pool.report;
+  const { state, blocker, needsPerson } = poolStatus;
+  const failure = findFailure(poolStatus, (name) => reportOfNode(pool, name)?.blocker);
+  if (failure !== undefined && !isLeftToGardener(pool)) return describeFailure(pool, failure);
 
-  if (failure !== undefined && !isLeftToGardener(pool)) return { state: 'stopped', cause: shortCause(failure) + aboutFix(pool, failure) };
-  if (needsPerson !== undefined && !isMoving) return { state: 'stopped', cause: describeNeed(pool, needsPerson) };
-  if (needsPerson !== undefined) return { state: 'updating', cause: `${describeNeed(pool, needsPerson)}, which needs manual action` };
+  const isMoving = state === 'rolling';
+  if (needsPerson !== undefined) {
+    const cause = describeNeed(pool, needsPerson);
+    return isMoving ? { state: 'updating', cause: `${cause}, which needs manual action` } : { state: 'stopped', cause };
+  }
   if (failure !== undefined) return { state: isMoving ? 'updating' : 'waiting', cause: shortCause(failure) };
   if (blocker?.code === 'PAUSED') return { state: 'paused', cause: progress(pool) };
   if (pool.absence !== undefined) return { state: 'waiting', cause: pool.absence.summary };
-  if (blocker?.code === 'SOAKING' && !isMoving) return { state: 'waiting', cause: describeSoak(pool, blocker) };
-  if (!isMoving) return { state: 'waiting', cause: blocker === undefined ? progress(pool) : describeWait(pool, blocker) };
-  return describeMovingPool(pool);
+  return isMoving ? describeMovingPool(pool) : { state: 'waiting', cause: describeWait(pool) };
+}
+
+/** A pool stays stopped until a fix is on its way. */
+function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
+  const { poolStatus } = pool.report;
+  const cause = shortCause(failure);
+  const blocked = findBlockedFix(pool, failure);
+  if (blocked !== undefined)
+    return { state: 'stopped', cause: `${cause}, and the update of ${blocked.node} is blocked (${reasonOf(blocked)})` };
+  if (!isBeingResolved(poolStatus, failure)) return { state: 'stopped', cause };
+  const state = poolStatus.state === 'rolling' ? 'updating' : 'waiting';
+  const workload = failure.action?.workload;
+  return { state, cause: workload === undefined ? cause : `the other nodes follow once ${workload} runs on an updated node again` };
+}
+
+/** The node that is to end the stop, if its drain is refused or it has a reason of its own not to start. */
+function findBlockedFix(pool: ReportedPool, failure: Blocker): NodeReport | undefined {
+  const refused = pool.report.nodes.find((node) => isUnderWay(node) && isStuck(node));
+  const unhealthy = failure.action?.workload === undefined ? undefined : reportOfNode(pool, failure.action.node);
+  const hasOwnReason = unhealthy?.phase === 'Candidate' && ![failure.code, 'SET_ASIDE', 'SLOT'].includes(unhealthy.waitsFor);
+  return hasOwnReason ? unhealthy : refused;
 }
 
 /** The blocker of a pool only counts or names its failed updates. Their nodes say what went wrong. */
 function describeNeed({ report }: ReportedPool, need: NonNullable<PoolStatus['needsPerson']>): string {
-  const failed = report.nodes.filter(({ waitsFor }) => waitsFor === 'FAILED' || waitsFor === 'OVERDUE');
-  const [first] = failed;
-  if (first !== undefined && need.action?.type === 'retry') return `the update of ${namesOf(failed)} failed: ${shortCause(first.blocker)}`;
-  const cause = shortCause(need);
-  return need.node === undefined || cause.includes(need.node) ? cause : `on ${need.node}, ${cause}`;
+  const failed = report.poolStatus.nodes.filter(({ reason }) => reason === 'FAILED' || reason === 'OVERDUE');
+  if (failed.length === 0 || need.action?.type !== 'retry') {
+    const cause = shortCause(need);
+    return need.node === undefined || cause.includes(need.node) ? cause : `on ${need.node}, ${cause}`;
+  }
+  const names = failed.map(({ name }) => name);
+  const [message = '', ...otherMessages] = new Set(failed.map(({ detail }) => detail?.trim()));
+  const failure = `the update of ${listed(names, 3)} failed`;
+  return message === '' || otherMessages.length > 0 ? failure : `${failure}: ${cutShort(message)}`;
 }
 
 /** The soak goes on until a failure on the canary is confirmed. */
@@ -68,13 +94,14 @@ function describeSoak({ report }: ReportedPool, soak: Blocker): string {
 /** A node counts as being updated while its drain is refused, and while its health is in doubt. */
 function describeMovingPool(pool: ReportedPool): Headline {
   const { blocker } = pool.report.poolStatus;
-  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool)) return { state: 'waiting', cause: shortCause(blocker) };
   const underWay = pool.report.nodes.filter(isUnderWay);
-  const [first] = underWay;
   const podProblem = findAwaitedPod(pool, underWay);
   if (podProblem !== undefined) return { state: 'waiting', cause: podProblem };
-  if (first === undefined || !underWay.every(isStuck)) return { state: 'updating', cause: progress(pool) };
-  return { state: 'waiting', cause: `the drain of ${first.node} is held up by ${shortCause(first.blocker)}` };
+  const [first] = underWay;
+  if (first !== undefined && underWay.every(isStuck))
+    return { state: 'waiting', cause: `the drain of ${first.node} is held up by ${shortCause(first.blocker)}` };
+  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool)) return { state: 'waiting', cause: shortCause(blocker) };
+  return { state: 'updating', cause: progress(pool) };
 }
 
 /** A pod that fails on an updated node, and so keeps a PodDisruptionBudget from allowing the next drain. */
@@ -104,14 +131,6 @@ const isUnderWay = ({ phase }: NodeReport): boolean => phase === 'Selected' || (
 const reportOfNode = ({ report }: ReportedPool, name: string | undefined): NodeReport | undefined =>
   report.nodes.find(({ node, missingNode = node }) => missingNode === name);
 
-/** What has become of the update that may repair the node on which a workload has failed. */
-function aboutFix(pool: ReportedPool, failure: Blocker): string {
-  const report = failure.action?.workload === undefined ? undefined : reportOfNode(pool, failure.action.node);
-  if (report === undefined || report.phase === 'Idle' || report.waitsFor === 'SET_ASIDE') return '';
-  if (isUnderWay(report) && !isStuck(report)) return ', whose next update is under way';
-  return report.waitsFor === failure.code ? '' : `, whose next update is blocked (${reasonOf(report)})`;
-}
-
 function progress({ report, total }: ReportedPool): string {
   const updated = `${report.updated} of ${counted(total, 'node')} ${report.updated === 1 ? 'is' : 'are'} updated`;
   const underWay = report.nodes.filter((node) => isUnderWay(node) && node.waitsFor !== 'SET_ASIDE');
@@ -133,7 +152,11 @@ const phrases: Readonly<Record<string, string>> = {
 };
 
 /** If nothing blocks the pool as a whole, its blocker is the reason of the first node that waits. */
-function describeWait({ report }: ReportedPool, blocker: Blocker): string {
+function describeWait(pool: ReportedPool): string {
+  const { report } = pool;
+  const { blocker } = report.poolStatus;
+  if (blocker === undefined) return progress(pool);
+  if (blocker.code === 'SOAKING') return describeSoak(pool, blocker);
   const cause = shortCause(blocker);
   const waiting = report.nodes.filter(({ isUpdated }) => !isUpdated);
   const affected = waiting.filter((node) => shortCause(node.blocker) === cause);

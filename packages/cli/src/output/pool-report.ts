@@ -41,7 +41,7 @@ export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBO
 function waitOf({ report, absence, doubt, unseenProgram }: PoolFigures, { commands, pool }: Advice): string | undefined {
   if (absence !== undefined) return `but ${absence.summary}`;
   if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs manual action';
-  if (findFailure(report.poolStatus, () => undefined) !== undefined) return 'but an updated node is unhealthy';
+  if (findFailure(report.poolStatus, () => undefined) !== undefined) return 'the rollout goes on once the failure is over';
   if (doubt?.isStale) return 'provided that a controller runs';
   if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
   return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
@@ -64,7 +64,7 @@ export function needLines(
 ): readonly string[] {
   const { needsPerson: need } = poolStatus;
   if (need === undefined || shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)) return [];
-  return writer.lines(`${subject}needs manual action (${need.code})`, need, sentenceOf(need, adviceForNeed(advice)), '');
+  return writer.lines(`${subject}needs manual action (${need.code})`, need, sentenceOf(need, adviceForNeed(advice)), false);
 }
 
 export const needLinesWithName = (pool: ReportedPool, shown?: readonly NodeReport[]): readonly string[] =>

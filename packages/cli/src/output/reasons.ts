@@ -4,7 +4,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import type { Blocker, NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { helpOf, sentenceKeyOf } from './advice.js';
-import { remedyList, withoutRepetitions } from './causes.js';
+import { remedyList, ShownCauses } from './causes.js';
 import { adviceForNeed, needLinesWithName, reasonOf, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { counted, grouped, withoutNodeName } from './summarize.js';
@@ -120,7 +120,8 @@ function needOf(pool: ReportedPool, shown: readonly Reason[]): readonly string[]
   if (whole.length === 0) return [title];
   const help = sharedHelp(need, [], pool);
   if (!shown.some((reason) => reason.help === help)) return whole;
-  const shownCauses = shown.map(({ cause }) => cause);
-  const rest = withoutRepetitions(need.cause, shownCauses);
+  const shownCauses = new ShownCauses();
+  for (const { cause } of shown) shownCauses.add('', cause);
+  const rest = shownCauses.findNews(need);
   return [rest === '' ? title : `${title}: ${rest}`];
 }

@@ -106,8 +106,18 @@ it('status and the error of roll name a hold that blocks the fix', async () => {
   await shoot.run('hold a');
   await shoot.run('roll gpu --yes', { ...interruptAt(stopped), ...at('12:20') });
   expect(await headlineAt('12:21')).toBe(
-    'gpu: stopped. Deployment lab/web crashes on updated node a, whose next update is blocked (HELD).',
+    'gpu: stopped. Deployment lab/web crashes on updated node a, and the update of a is blocked (HELD).',
   );
   const { code, stderr } = await shoot.run('roll gpu --yes', at('12:31'));
   expect([code, stderr]).toEqual([1, expect.stringMatching(/\n {4}- unblock the update of a: held .* kubectl inplace release a\n/)]);
+});
+
+it('status says "updating" while the fix is installed, and "waiting" until the workload has run on it', async () => {
+  await confirmFailure();
+  shoot.onSelected = () => undefined;
+  shoot.put('a', candidate);
+  await shoot.run('roll gpu --yes', { ...interruptAt('node/a selected'), ...at('12:08') });
+  expect(await headlineAt('12:09')).toBe('gpu: updating. The other nodes follow once lab/web runs on an updated node again.');
+  shoot.finish('a');
+  expect(await headlineAt('12:10')).toMatch(/^gpu: waiting\. /);
 });

@@ -24,6 +24,12 @@ it.each<[string, given.Situation, string]>([
     'os: stopped. Deployment apps/shop has failed on updated node os-9.',
   ],
   ['a lost node', after(inPlace(), recording(given.lostNode)), 'os: stopped. os-9 disappeared during its update.'],
+  [
+    'an agent whose message has clauses',
+    after(inPlace({}, 1), failsWith('os-1', 'exit status 1; dpkg failed, while unpacking')),
+    'os: stopped. The update of os-1 failed: exit status 1; dpkg failed, while unpacking.',
+  ],
+  ['different failures', after(inPlace({}, 2), failsWith('os-1', 'no mirror')), 'os: stopped. The update of os-1, os-2 failed.'],
   ['a paused pool', inPlace({ paused: true }), 'os: paused. 0 of 3 nodes are updated.'],
   ['held nodes', after(inPlace(), 'hold os-1 os-2 os-3'), 'os: waiting. os-1, os-2, os-3 are held.'],
   ['a manual pool', withMachines('Manual'), 'gpu: waiting. gpu-1, gpu-2 are not selected yet.'],
@@ -81,4 +87,12 @@ it('a semicolon in a command does not begin another remedy', async () => {
   landscape = await failedWorkload();
   const { stdout } = await landscape.inplaceWith({ stdin: landscape.cluster.save() }, 'explain', 'os', '-f', '-', '--context', 'a; b');
   expect(stdout).toMatch(/^ +- to accept the version anyway, run kubectl .* --context 'a; b'$/m);
+});
+
+it("explain shows each agent's message whole, even if it contains that of another node", async () => {
+  const locked = 'could not get the lock of the package manager in time';
+  const messages = [locked, `half updated: ${locked}`, `exit status 2; ${locked}`];
+  landscape = await after(inPlace({}, 3), ...messages.map((message, index) => failsWith(`os-${index + 1}`, message)))();
+  const text = await output('explain os');
+  for (const [index, message] of messages.entries()) expect(text).toContain(`FAILED: os-${index + 1}: ${message}`);
 });
