@@ -56,10 +56,10 @@ export const readPools = (
   });
 
 /** What the owner of a Shoot, who has no access to the seed, can do in place of each command. */
-const alternatives: Readonly<Record<string, string>> = {
-  plan: "in a Shoot's cluster, use status or simulate instead",
-  pause: `to stop a manual pool, ${stepsToStopRoll}; to stop an automatic pool, ${stepsToStopAutomaticPool}`,
-  resume: 'to continue a manual pool, start roll again',
+const alternatives: Readonly<Record<string, readonly string[]>> = {
+  plan: ["in a Shoot's cluster, use status or simulate instead"],
+  pause: [`to stop a manual pool, ${stepsToStopRoll}`, `to stop an automatic pool, ${stepsToStopAutomaticPool}`],
+  resume: ['to continue a manual pool, start roll again'],
 };
 
 /**
@@ -72,13 +72,15 @@ function withoutMachines(command: string, refusal: unknown, isShoot: boolean): u
   if (isForbidden && !isShoot) return refusal;
   const where = 'API server';
   const consequence = command === 'pause' && isShoot ? '; nothing was paused, and Gardener keeps updating an automatic pool' : '';
-  const help = ["use the seed's kubeconfig", alternatives[command] ?? []].flat().join('; ');
+  const help = "use the seed's kubeconfig, or else:";
+  const remedies = alternatives[command] ?? [];
   if (!isForbidden) {
     const detail = `this command needs MachineDeployments, which this cluster does not have${consequence}`;
-    return new Problem('NO_MACHINES', { where, detail, help });
+    return new Problem('NO_MACHINES', { where, detail, help, remedies });
   }
   const { code, facts } = explainFailure(refusal);
-  return new Problem(code, { where, detail: facts.detail + consequence, help: `${help}; if this cluster has the machines, ${facts.help}` });
+  const askForAccess = `if this cluster has the machines, ${facts.help}`;
+  return new Problem(code, { where, detail: facts.detail + consequence, help, remedies: [...remedies, askForAccess] });
 }
 
 /** The InPlacePools, and Gardener's pools: with their machines if the user can see any, otherwise from the nodes alone. */
