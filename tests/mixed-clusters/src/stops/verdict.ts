@@ -14,6 +14,8 @@ export interface Setting {
   readonly app: AffectedApp;
   /** Whether the pool can tell one version from the next without updating a host. */
   readonly seesVersion: () => boolean;
+  /** Whether the pool may update another host after seven days if it cannot. Under `roll`, a person has to act instead. */
+  readonly triesOtherHost: boolean;
   /** Nodes that a person has deleted or set aside. */
   readonly takenAway: ReadonlySet<string>;
   /** The nodes whose update can no longer be called off. */
@@ -86,7 +88,7 @@ export class Verdict {
     return this.setting.world.target > this.version;
   }
 
-  /** Whether the pool needs the seven days before it can try a later version. */
+  /** Whether the pool has no host left from which it could learn of a later version. */
   get lacksHost(): boolean {
     const { world, seesVersion, takenAway } = this.setting;
     const isLeft = (name: string): boolean => this.exposed.has(name) && world.wasUpdatedByPool(name) && !takenAway.has(name);
@@ -116,8 +118,8 @@ export class Verdict {
   /** Notes that a node's update has begun, and returns whether the verdict allows that. */
   admit(node: string): boolean {
     if (this.exposed.has(node)) return true;
-    const { world } = this.setting;
-    const isAllowed = this.lacksHost ? world.minute - this.lastTryAt >= sevenDays : !this.tried.has(world.target);
+    const { world, triesOtherHost } = this.setting;
+    const isAllowed = this.lacksHost && triesOtherHost ? world.minute - this.lastTryAt >= sevenDays : !this.tried.has(world.target);
     this.exposed.add(node);
     this.tried.add(world.target);
     this.lastTryAt = world.minute;

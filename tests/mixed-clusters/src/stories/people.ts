@@ -40,6 +40,8 @@ export class OnCall {
   readonly deeds: Deeds = { takenAway: new Set() };
   private readonly cordoned = new Set<string>();
   private readonly inRepair = new Set<string>();
+  /** The workload that was accepted only to let `roll` start a fix. */
+  private acceptedForFix: string | undefined;
   private draining: string | undefined;
   private readonly scene: Scene;
   private readonly person: Person;
@@ -67,6 +69,7 @@ export class OnCall {
     if (sinceReaction === undoesAfter) this.undo(wayBack);
     if (endedAt === undefined && sinceReaction >= thinksFor) this.end();
     if (endedAt === undefined) return;
+    this.undoAcceptanceForFix();
     this.followAdvice(needsPerson ?? offer);
     if (world.minute >= endedAt + tidiesAfter) this.tidy(wayBack);
   }
@@ -139,6 +142,14 @@ export class OnCall {
     for (const name of world.dead) world.revive(name);
   }
 
+  /** As the pool advises, so that the workload can stop a bad fix. */
+  private undoAcceptanceForFix(): void {
+    const { world } = this.scene;
+    if (this.acceptedForFix === undefined || !world.names.some(world.wasUpdatedByPool)) return;
+    this.setAside(this.acceptedForFix, undefined);
+    this.acceptedForFix = undefined;
+  }
+
   private followAdvice(blocker: Blocker | undefined): void {
     const { world, story } = this.scene;
     const { type, node, workload } = blocker?.action ?? {};
@@ -150,8 +161,10 @@ export class OnCall {
     const isConductor = story.kind === 'conductor';
     // A conductor sees no new target once the nodes that it has updated are gone.
     const isFixUnseen = isConductor && !world.names.some(world.wasUpdatedByPool);
-    const mayAccept = isFixUnseen && this.person.neverAccepts !== true;
-    if (mayAccept && workload !== undefined) this.setAside(workload, { as: 'accepted' });
+    if (isFixUnseen && workload !== undefined) {
+      this.setAside(workload, { as: 'accepted' });
+      if (this.person.neverAccepts === true) this.acceptedForFix = workload;
+    }
     // These pools make no retrial of their own.
     const needsHelp = isByHand(story) || (isConductor && this.person.neverAccepts === true);
     if (needsHelp && blocker?.detail.includes('have a new pod of it start')) this.restartOne(workload!.replace('apps/', ''));

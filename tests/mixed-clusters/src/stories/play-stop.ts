@@ -61,6 +61,7 @@ class Performance {
       app,
       takenAway,
       seesVersion: () => seesVersion(world, story.kind),
+      triesOtherHost: story.kind !== 'conductor',
       ordered: () => orderedNodes(world, story),
     });
     this.stage = { world, app, judge, calendar: new Calendar() };

@@ -55,7 +55,7 @@ export interface Person {
   readonly reaction: Reaction | 'waits';
   /** From the reaction until they undo it, although nothing is fixed. Default: they wait for the ending. */
   readonly undoesAfter?: number;
-  /** They leave it to the pool to find a fix that it cannot see. */
+  /** They accept no failure for good. If `roll` cannot see their fix, they undo the acceptance once a node has it. */
   readonly neverAccepts?: boolean;
   /** Pauses the pool right after the reaction. */
   readonly pauses?: boolean;

@@ -42,7 +42,14 @@ export class Stops {
     this.seed = seed;
     this.pick = picker(`stops ${seed}`);
     this.app = new AffectedApp(world, 'search', 'crashes');
-    this.judge = new StopJudge({ world, app: this.app, seesVersion: () => false, takenAway: this.takenAway, ordered: () => [] });
+    this.judge = new StopJudge({
+      world,
+      app: this.app,
+      seesVersion: () => false,
+      triesOtherHost: true,
+      takenAway: this.takenAway,
+      ordered: () => [],
+    });
     this.stage = { world, calendar, app: this.app, judge: this.judge };
     runApplication(world, { name: 'search', kind: 'Deployment', replicas: this.pick(1, 4, 8), home: 1, start: 1 });
     // The last bad kernel leaves time for the wait that it causes.
