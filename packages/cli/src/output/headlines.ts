@@ -154,7 +154,8 @@ const phrases: Readonly<Record<string, string>> = {
 /** If nothing blocks the pool as a whole, its blocker is the reason of the first node that waits. */
 function describeWait(pool: ReportedPool): string {
   const { report } = pool;
-  const { blocker } = report.poolStatus;
+  // A pool whose strategy is unknown has no blocker while its nodes wait to be selected.
+  const blocker = report.poolStatus.blocker ?? report.nodes.find(({ waitsFor }) => waitsFor === 'SELECTION')?.blocker;
   if (blocker === undefined) return progress(pool);
   if (blocker.code === 'SOAKING') return describeSoak(pool, blocker);
   const cause = shortCause(blocker);

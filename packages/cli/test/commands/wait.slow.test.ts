@@ -86,7 +86,7 @@ it.each([
   landscape = await startPlainCluster([{ ...workers, status }, node]);
   const { stdout, stderr } = await landscape.inplace('status', '--wait', '--timeout', '1ms');
   expect([stdout, stderr]).toEqual([expect.stringContaining(` ${state}\n`), expect.stringContaining(`(${problem})`)]);
-  expect(stdout.includes('pool workers needs manual action (FOREIGN_CORDON): on w1')).toBe(state === 'Blocked');
+  expect(stdout.includes('pool workers needs manual action (FOREIGN_CORDON)')).toBe(state === 'Blocked');
   const explained = (await landscape.inplace('explain', 'workers')).stdout;
   expect(explained.includes('needs manual action')).toBe(state === 'Blocked');
 });

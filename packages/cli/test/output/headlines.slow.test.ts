@@ -32,6 +32,7 @@ it.each<[string, given.Situation, string]>([
   ['different failures', after(inPlace({}, 2), failsWith('os-1', 'no mirror')), 'os: stopped. The update of os-1, os-2 failed.'],
   ['a paused pool', inPlace({ paused: true }), 'os: paused. 0 of 3 nodes are updated.'],
   ['held nodes', after(inPlace(), 'hold os-1 os-2 os-3'), 'os: waiting. os-1, os-2, os-3 are held.'],
+  ['a pool of unknown strategy', given.shoot(), 'gpu: waiting. gpu-1, gpu-2 are not selected yet.'],
   ['a manual pool', withMachines('Manual'), 'gpu: waiting. gpu-1, gpu-2 are not selected yet.'],
   [
     'a running drain',
