@@ -51,17 +51,17 @@ it.each<[string, given.Situation, string]>([
 });
 
 it('status has no sentence for a complete pool, and names a stopped pool first', async () => {
-  const [complete, paused, stopped] = ['a', 'b', 'c'].map((name) =>
-    plainPool(name, { nodeSelector: { matchLabels: { pool: name } }, paused: name === 'b' }),
-  );
   const inPool = (name: string) => ({ pool: name });
+  const complete = plainPool('a', { nodeSelector: { matchLabels: inPool('a') } });
+  const paused = plainPool('b', { nodeSelector: { matchLabels: inPool('b') }, paused: true });
+  const stopped = plainPool('c', { nodeSelector: { matchLabels: inPool('c') } });
   landscape = await startPlainCluster([
-    complete!,
-    paused!,
-    stopped!,
-    plainNode('a-1', complete!, 'up-to-date', inPool('a')),
-    plainNode('b-1', paused!, 'outdated', inPool('b')),
-    plainNode('c-1', stopped!, 'error', inPool('c')),
+    complete,
+    paused,
+    stopped,
+    plainNode('a-1', complete, 'up-to-date', inPool('a')),
+    plainNode('b-1', paused, 'outdated', inPool('b')),
+    plainNode('c-1', stopped, 'error', inPool('c')),
   ]);
   expect(await output('status')).toMatch(/^c: stopped\. .*\nb: paused\. .*\n\nNAME /);
   expect(await output('status a')).toMatch(/^NAME /);
