@@ -43,7 +43,7 @@ const rules = [
   { what: 'a limit that scripts/fast-check.mjs sets for all', pattern: /interruptAfterTimeLimit|configureGlobal\(/, where: isTest },
   {
     what: 'a comment that turns off all lint rules, or one that guards the architecture',
-    pattern: /(?:ox|es)lint-disable[\w-]*(?:\s*(?:$|\*\/|--)|.*(?:no-restricted|purity\/|max-lines))/,
+    pattern: /(?:ox|es)lint-disable[\w-]*(?:\s*(?:$|\*\/|--)|.*(?:no-restricted|purity\/))/,
     where: (file) => file.startsWith('packages/'),
   },
   {

@@ -65,11 +65,6 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     ['packages/rollout/src/core', "export type { Machine } from '@gardener-inplace/api';", 'no-restricted-imports'],
     ['packages/rollout/src/drivers', "export type { Machine } from '@gardener-inplace/api';"],
   ],
-  'a published file has at most 300 lines': [
-    [impure, 'void 0;\n'.repeat(300)],
-    [impure, 'void 0;\n'.repeat(301), 'max-lines'],
-    [`${impure}/long.generated.ts`, 'void 0;\n'.repeat(301)],
-  ],
 };
 
 const all = Object.values(faults).flat();

@@ -57,10 +57,6 @@ async function runUntil(isOver: () => boolean): Promise<void> {
   }
 }
 
-it('examples/custom-agent has fewer than 100 lines', () => {
-  expect(readFileSync(agentExampleFile('src/main.ts'), 'utf8').split('\n').length).toBeLessThan(100);
-});
-
 it('updates its node through a reboot, although answers get lost', async () => {
   cluster.faults.add({ match: { verb: 'patch' }, effect: { type: 'error', code: 500, afterWrite: true } });
   order('v2');

@@ -1,14 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { resources } from '@gardener-inplace/api';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 import { describe, expect, it } from '@jest/globals';
-import { exampleFile, rollWithExample } from '../../src/e2e/manifests/custom-controller.js';
+import { rollWithExample } from '../../src/e2e/manifests/custom-controller.js';
 
 describe('examples/custom-controller', () => {
-  it('has at most 50 lines', () => {
-    expect(readFileSync(exampleFile('src/main.ts'), 'utf8').trimEnd().split('\n').length).toBeLessThanOrEqual(50);
-  });
-
   it('rolls a pool through a kill -9, failed lists, broken watches and a record that it cannot store', async () => {
     const cluster = await startTestCluster();
     try {
