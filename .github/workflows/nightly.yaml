@@ -16,7 +16,20 @@ jobs:
       fail-fast: false
       matrix:
         # Written by `npm run generate`.
-        suite: [agent-crashes, interop, garden, server-conformance, e2e, manual, matrix, explore, years, oracle, release, newer-node, bench]
+        suite:
+          - agent-crashes
+          - interop
+          - garden
+          - server-conformance
+          - e2e
+          - manual
+          - matrix
+          - explore
+          - years
+          - oracle
+          - release
+          - newer-node
+          - bench
     permissions:
       contents: read
     uses: ./.github/workflows/verify.yaml

@@ -51,7 +51,19 @@ jobs:
       fail-fast: false
       matrix:
         # Written by `npm run generate`.
-        suite: [agent-crashes, interop, garden, server-conformance, e2e, manual, matrix, explore, years, oracle, release, newer-node]
+        suite:
+          - agent-crashes
+          - interop
+          - garden
+          - server-conformance
+          - e2e
+          - manual
+          - matrix
+          - explore
+          - years
+          - oracle
+          - release
+          - newer-node
     permissions:
       contents: read
     uses: ./.github/workflows/verify.yaml

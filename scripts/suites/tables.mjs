@@ -29,14 +29,14 @@ const suiteTable = table(
 const onGitHub = suites.filter(({ notOnGitHub }) => notOnGitHub === undefined);
 const beforePublishing = onGitHub.filter(({ isTiming }) => !isTiming);
 /** @param {readonly import('./suites.mjs').Suite[]} chosen */
-const matrixOf = (chosen) => chosen.map(({ name }) => name).join(', ');
-const matrixPlace = /(?<=\n +suite: \[).*(?=\])/;
+const renderMatrix = (chosen) => chosen.map(({ name }) => `          - ${name}\n`).join('');
+const matrixPlace = /(?<=\n +suite:\n)(?: +- .*\n)+/;
 
 export const outputs = [
   { path: 'docs/maintainers/testing.md', place: betweenMarkers('stages'), text: stageTable },
   { path: 'tests/README.md', place: betweenMarkers('suites'), text: suiteTable },
-  { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: matrixOf(onGitHub) },
-  { path: '.github/workflows/release.yaml', place: matrixPlace, text: matrixOf(beforePublishing) },
+  { path: '.github/workflows/nightly.yaml', place: matrixPlace, text: renderMatrix(onGitHub) },
+  { path: '.github/workflows/release.yaml', place: matrixPlace, text: renderMatrix(beforePublishing) },
   {
     path: '.github/workflows/ci.yaml',
     place: /(?<=generate`\.\n +node-version: ').*(?=')/,

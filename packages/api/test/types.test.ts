@@ -45,8 +45,10 @@ describe('types (checked by the compiler)', () => {
     const image: MachineImageVersion = { version: '1', inPlaceUpdate: { supported: true } };
     // @ts-expect-error no such strategy
     const worker: ShootWorker = { name: 'a', machine: { type: 'large' }, updateStrategy: 'InPlace' };
+    const machineImage = { name: 'a', version: '1' };
+    const withoutLimits = { name: 'a', machineType: 'large', minimum: 1, maximum: 1, machineImage };
     // @ts-expect-error limits are required in a Worker
-    const pool: WorkerPool = { name: 'a', machineType: 'large', minimum: 1, maximum: 1, machineImage: { name: 'a', version: '1' } };
+    const pool: WorkerPool = withoutLimits;
     const node: Node = { spec: { unschedulable: true } };
     const cordon = (given: Node): void => {
       // @ts-expect-error objects are read only

@@ -71,7 +71,8 @@ function blockers(group: string): CodeRow[] {
 
 /** The table is private to its file, so its rows are read from the text. */
 function progress(): CodeRow[] {
-  const rows = readSource('validation/src/form/update-progress.ts').text.matchAll(/^ +([A-Z_]+): \['(\w+)', '(.+)'\],$/gm);
+  const { text } = readSource('validation/src/form/update-progress.ts');
+  const rows = text.matchAll(/^ +([A-Z_]+): \[\s*'(\w+)',\s+'(.+)',?\s*\],$/gm);
   return [...rows].map(([, code = '', state, meaning]) => [code, { meaning: `${meaning} The state is \`${state}\`.` }]);
 }
 
